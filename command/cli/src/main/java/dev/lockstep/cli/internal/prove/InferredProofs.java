@@ -12,7 +12,6 @@ import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferenceRun;
-import dev.lockstep.prover.internal.infer.InferredLemma;
 import dev.lockstep.prover.internal.run.ObligationRunner;
 import dev.lockstep.prover.internal.run.ProofResult;
 import dev.lockstep.prover.internal.run.ProofSource;
@@ -129,8 +128,7 @@ final class InferredProofs {
       boolean proved =
           result.verdict() == Verdict.HOLDS
               || result.checked().filter(one -> one.result().partlyProved()).isPresent();
-      output.line(proved ? "  inferred:" : "  inferred so far, not proved:");
-      result.lemmas().forEach(lemma -> lemma.lines().forEach(line -> output.line("    " + line)));
+      text.printLemmas(proved ? "inferred:" : "inferred so far, not proved:", result.lemmas());
     }
     result
         .violation()
@@ -165,17 +163,7 @@ final class InferredProofs {
     result.violation().ifPresent(run -> ProveJson.put(node.putObject("violation"), run));
     ArrayNode notes = node.withArray("notes");
     result.notes().forEach(notes::add);
-    ObjectNode inference = node.putObject("inference");
-    result.goals().forEach(inference.putArray("goals")::add);
-    ArrayNode lemmas = inference.putArray("lemmas");
-    for (InferredLemma lemma : result.lemmas()) {
-      lemmas
-          .addObject()
-          .put("name", lemma.name())
-          .put("formula", lemma.formula())
-          .put("purpose", lemma.purpose());
-    }
-    result.open().ifPresent(step -> ProveJson.put(inference.putObject("step"), step));
+    ObjectNode inference = ProveJson.putInference(node, result);
     file.ifPresent(path -> inference.put("file", path.toString()));
   }
 

@@ -143,6 +143,9 @@ public final class ProveCommand implements Callable<Integer> {
 
   private final Map<String, ProofResult> results = new LinkedHashMap<>();
 
+  /** The completion of the proof that {@code --invariant} asks for, which is the only proof. */
+  private Optional<ProofCompletion> completion = Optional.empty();
+
   @Override
   public Integer call() throws InputException, IOException, SpecException {
     checkOptions();
@@ -180,6 +183,7 @@ public final class ProveCommand implements Callable<Integer> {
       results.forEach(
           (name, result) ->
               ProveJson.put(proofs.addObject().put("name", name), result, assess(result)));
+      completion.ifPresent(one -> ProveJson.put((ObjectNode) proofs.get(0), one));
       output.print(document);
     } else if (results.size() > 1) {
       output.line("");
@@ -291,14 +295,18 @@ public final class ProveCommand implements Callable<Integer> {
       String name, ProofSource source, ObligationRunner solving, GracefulStop interruption)
       throws InputException, SpecException {
     ProofResult result;
+    boolean searches;
     try (ProgressLine progress = output.progress()) {
-      ProofRun run =
-          new ProofRun(
-              source,
-              solving,
-              (task, done, total) -> progress.show(done, total, name + ": " + task));
+      ProofRun.Listener listener =
+          (task, done, total) -> progress.show(done, total, name + ": " + task);
+      ProofRun run = new ProofRun(source, solving, listener);
       interruption.onStopRequested(run::stop);
       result = run.result();
+      searches = ProofCompletion.isWorthTrying(source, result) && !interruption.isStopRequested();
+      if (searches) {
+        completion = ProofCompletion.search(source, result, solving, listener, interruption);
+        result = completion.map(ProofCompletion::proof).orElse(result);
+      }
     } catch (TranslationException refusal) {
       throw toInputException(source, refusal);
     }
@@ -306,7 +314,16 @@ public final class ProveCommand implements Callable<Integer> {
       if (!results.isEmpty()) {
         output.line("");
       }
-      new ProveText(output).show(name, result, assess(result), seed, result.elapsed());
+      ProveText text = new ProveText(output);
+      text.show(
+          name,
+          result,
+          assess(result),
+          seed,
+          completion.map(ProofCompletion::elapsed).orElse(result.elapsed()));
+      if (searches) {
+        text.showCompletion(completion);
+      }
     }
     if (result.disagreement().isPresent()) {
       output.note(

@@ -8,6 +8,8 @@ import dev.lockstep.cli.internal.output.ValueJson;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
+import dev.lockstep.prover.internal.infer.InferenceResult;
+import dev.lockstep.prover.internal.infer.InferredLemma;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.run.OmittedTheorem;
 import dev.lockstep.prover.internal.run.ProofResult;
@@ -40,6 +42,28 @@ final class ProveJson {
     result.modelChecks().forEach(check -> put(checks.addObject(), check));
     result.disagreement().ifPresent(run -> put(node.putObject("disagreement"), run));
     result.notes().forEach(node.putArray("notes")::add);
+  }
+
+  /** Adds the lemmas and the whole duration to the members of a completed proof. */
+  static void put(ObjectNode node, ProofCompletion completion) {
+    node.put("seconds", completion.elapsed().toMillis() / 1000.0);
+    putInference(node, completion.inference());
+  }
+
+  /** Adds the member {@code inference}, and returns its value. */
+  static ObjectNode putInference(ObjectNode node, InferenceResult result) {
+    ObjectNode inference = node.putObject("inference");
+    result.goals().forEach(inference.putArray("goals")::add);
+    ArrayNode lemmas = inference.putArray("lemmas");
+    for (InferredLemma lemma : result.lemmas()) {
+      lemmas
+          .addObject()
+          .put("name", lemma.name())
+          .put("formula", lemma.formula())
+          .put("purpose", lemma.purpose());
+    }
+    result.open().ifPresent(step -> put(inference.putObject("step"), step));
+    return inference;
   }
 
   private static void put(ObjectNode node, OmittedTheorem omitted) {

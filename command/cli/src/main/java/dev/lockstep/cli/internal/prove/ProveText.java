@@ -5,6 +5,7 @@ import dev.lockstep.cli.internal.output.TextStyle;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
+import dev.lockstep.prover.internal.infer.InferredLemma;
 import dev.lockstep.prover.internal.run.OmittedTheorem;
 import dev.lockstep.prover.internal.run.ProofResult;
 import dev.lockstep.tlc.Verdict;
@@ -13,6 +14,7 @@ import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats the result of a proof as text. */
@@ -87,6 +89,24 @@ final class ProveText {
             ? ""
             : ", with %s only for reachable states"
                 .formatted(CommandOutput.count(result.reachableOnly().size(), "lemma")));
+  }
+
+  /** Prints the result of the brief search for lemmas that follows a failed proof. */
+  void showCompletion(Optional<ProofCompletion> completion) {
+    if (completion.isPresent()) {
+      printLemmas(
+          "inferred, because the goal alone is not inductive:",
+          completion.get().inference().lemmas());
+      output.line("  --infer writes the proof to a module.");
+    } else {
+      output.line("  A brief search did not find the missing lemmas; --infer searches further.");
+    }
+    output.out().flush();
+  }
+
+  void printLemmas(String heading, List<InferredLemma> lemmas) {
+    output.line("  " + heading);
+    lemmas.forEach(lemma -> lemma.lines().forEach(line -> output.line("    " + line)));
   }
 
   private void printOmitted(OmittedTheorem omitted) {

@@ -169,6 +169,29 @@ final class ProveTlapsModulesTest {
   }
 
   @Test
+  void a_named_invariant_gets_its_missing_lemmas_and_no_file_is_written() throws IOException {
+    CommandRun run =
+        prove(PAIR + "THEOREM a = a", "--invariant", "Safe", "--strict", "--format", "json");
+
+    assertThat(run.exitCode()).as("%s", run).isZero();
+    JsonNode proof = run.json().at("/proofs/0");
+    assertThat(proof.at("/inference/lemmas/1/name").asText()).isEqualTo("Lemma1");
+    assertThat(proof.at("/leftOut/0/cause").asText()).isEqualTo("unrequested");
+    assertThat(folder.toFile().list()).containsExactly("My.tla");
+  }
+
+  @Test
+  void a_fruitless_search_for_lemmas_keeps_the_counterexample_to_induction() throws IOException {
+    CommandRun run =
+        prove(
+            "VARIABLE n\nSpec == n = 0 /\\ [][n' = n + 2]_n\nSafe == n # 500001",
+            "--invariant",
+            "Safe");
+
+    run.assertInconclusive().contains("keeps Safe", "n = 499999", "--infer searches further");
+  }
+
+  @Test
   void a_false_candidate_does_not_violate_a_true_theorem() throws IOException {
     CommandRun run = prove(PAIR + "TypeInv == a = 0\nTHEOREM Init /\\ [][Next]_vars => []Safe");
 

@@ -10,6 +10,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -25,6 +26,8 @@ public final class FormulaCompiler {
 
   private final Symbols symbols;
   private final Map<Formula.Local, Integer> slots = new HashMap<>();
+  private final IdentityHashMap<Formula, Code> ofState = new IdentityHashMap<>();
+  private final IdentityHashMap<Formula, Code> ofNextState = new IdentityHashMap<>();
   private final MembershipCompiler membership = new MembershipCompiler(this);
 
   public FormulaCompiler(Symbols symbols) {
@@ -63,7 +66,7 @@ public final class FormulaCompiler {
       }
       case Formula.Named named -> compile(named.body(), primed);
       case Formula.Update update -> update(all(update.parts(), primed));
-      case Formula.Binder binder -> cached(binder, binder(binder, primed));
+      case Formula.Binder binder -> cachedBinder(binder, primed);
       case Formula.Operation operation -> cached(operation, operation(operation, primed));
     };
   }
@@ -88,6 +91,50 @@ public final class FormulaCompiler {
 
   private static Code cached(Formula formula, Code code) {
     return formula.isConstant() ? perInstance(code) : code;
+  }
+
+  /**
+   * Compiles a binder. A set or function that depends only on the state, such as a refinement
+   * mapping, is computed once for all its uses in a state.
+   */
+  private Code cachedBinder(Formula.Binder binder, boolean primed) {
+    if (binder.isConstant() || binder.isAction() || !binder.freeLocals().isEmpty()) {
+      return cached(binder, binder(binder, primed));
+    }
+    IdentityHashMap<Formula, Code> known = primed ? ofNextState : ofState;
+    Code code = known.get(binder);
+    if (code == null) {
+      code = perState(binder(binder, primed), binder.variables().stream().toArray(), primed);
+      known.put(binder, code);
+    }
+    return code;
+  }
+
+  /** Returns code that keeps its last result while the variables that it reads stay the same. */
+  private static Code perState(Code code, int[] variables, boolean primed) {
+    return new Code() {
+      private final Value[] inputs = new Value[variables.length];
+      private int instance;
+      private @Nullable Value last;
+
+      @Override
+      @SuppressWarnings("ReferenceEquality") // A false alarm only repeats the evaluation.
+      public Value value(Frame frame) {
+        Value[] state = primed ? frame.next : frame.now;
+        boolean same = instance == frame.instance.id();
+        instance = frame.instance.id();
+        for (int i = 0; i < inputs.length; i++) {
+          same &= inputs[i] == state[variables[i]];
+          inputs[i] = state[variables[i]];
+        }
+        if (!same || last == null) {
+          // An undefined value must not leave the old result behind.
+          last = null;
+          last = code.value(frame);
+        }
+        return last;
+      }
+    };
   }
 
   private static Code perInstance(Code code) {

@@ -113,4 +113,22 @@ public final class Formulas {
   private static String initial(String name) {
     return Character.isLetter(name.charAt(0)) ? name.substring(0, 1).toLowerCase(Locale.ROOT) : "x";
   }
+
+  /** Splits a formula into conjuncts, also below universal quantifiers and in conclusions. */
+  public static List<Formula> clauses(Formula formula) {
+    if (formula.is(Operator.AND)) {
+      return formula.unfolded().parts().stream().flatMap(part -> clauses(part).stream()).toList();
+    }
+    if (formula.is(Operator.IMPLIES)) {
+      return clauses(formula.part(1)).stream()
+          .map(conclusion -> of(Operator.IMPLIES, formula.part(0), conclusion))
+          .toList();
+    }
+    if (formula.unfolded() instanceof Formula.Binder all && all.kind() == Term.Binder.Kind.FORALL) {
+      return clauses(all.body()).stream()
+          .map(body -> forAll(all.local(), all.set(), body))
+          .toList();
+    }
+    return List.of(formula);
+  }
 }

@@ -87,6 +87,10 @@ final class CandidateInvariant {
     return types.include(state);
   }
 
+  long lemmasBrokenBy(State state) {
+    return lemmas.stream().filter(lemma -> !lemma.condition().holdsIn(state)).count();
+  }
+
   Optional<Property> firstFailedGoal(State state) {
     for (Property goal : goals) {
       if (goal.kind() == Claim.Kind.ALWAYS && !goal.condition().holdsIn(state)) {

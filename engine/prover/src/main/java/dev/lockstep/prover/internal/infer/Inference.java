@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.infer;
 
+import dev.lockstep.prover.internal.concrete.Action;
 import dev.lockstep.prover.internal.concrete.ConcreteSpec;
 import dev.lockstep.prover.internal.concrete.Instance;
 import dev.lockstep.prover.internal.concrete.State;
@@ -42,7 +43,6 @@ final class Inference {
   private static final int STEPS_OF_ONE_INSTANCE = 3_000;
   private static final int TYPICAL_STATES = 500;
   private static final int QUICK_CHECKS = 4;
-  private static final int MAX_CHECKS = 12;
 
   private static final List<LemmaSearch.Size> SIZES =
       List.of(
@@ -59,6 +59,7 @@ final class Inference {
 
   private final ModuleTree module;
   private final InferenceGoal goal;
+  private final SearchLimits limits;
   private final ModuleChecker checker;
   private final InferenceReport report;
   private final ProofRun.Listener listener;
@@ -72,6 +73,7 @@ final class Inference {
   /** Reads the spec and the goal. It throws {@code TranslationException} if the prover would. */
   Inference(
       ProofSource source,
+      SearchLimits limits,
       ModuleChecker checker,
       ObligationRunner solving,
       InferenceReport report,
@@ -81,6 +83,7 @@ final class Inference {
     this.module =
         ModuleTrees.parse(source.spec().module(), source.spec().directories(), source.overrides());
     this.goal = InferenceGoal.of(module, config, source.invariants());
+    this.limits = limits;
     this.checker = checker;
     this.report = report;
     this.listener = listener;
@@ -119,7 +122,7 @@ final class Inference {
     CandidateInvariant invariant =
         new CandidateInvariant(new StateTypes(spec, constants, reachable.all(), random), goals);
     ObstacleSearch obstacles = new ObstacleSearch(spec, invariant, reachable, random);
-    for (boolean rich : List.of(false, true)) {
+    for (boolean rich : limits.languages()) {
       List<State> typical = Stream.generate(reachable::any).limit(TYPICAL_STATES).toList();
       LemmaSearch lemmas =
           new LemmaSearch(
@@ -130,12 +133,18 @@ final class Inference {
               random);
       LemmaSelection selection =
           new LemmaSelection(
-              spec, invariant, obstacles, lemmas, random, one -> show(invariant, Optional.of(one)));
+              spec,
+              invariant,
+              obstacles,
+              lemmas,
+              limits.obstacles(),
+              random,
+              one -> show(invariant, Optional.of(one)));
       selection.admit(reachable.all());
       boolean quick = !rich;
       while (selection.strengthen().isEmpty()) {
         ProofResult result = check(invariant, quick);
-        if (isStopped.getAsBoolean() || result.open().isEmpty() || ++checks >= MAX_CHECKS) {
+        if (isStopped.getAsBoolean() || result.open().isEmpty() || ++checks >= limits.checks()) {
           return;
         }
         boolean learnt = learn(result, invariant, obstacles, selection);
@@ -242,7 +251,9 @@ final class Inference {
         selection.admit(reachable.explore(step.getFirst().instance(), STEPS_OF_ONE_INSTANCE));
         invariant.types().widen(step);
       }
-      if (step.isEmpty() || obstacles.at(step.getFirst()).isEmpty()) {
+      if (step.isEmpty()
+          ? !helpsSolver(open.obligation(), checked, selection)
+          : obstacles.at(step.getFirst()).isEmpty()) {
         suspect(open.obligation(), checked, invariant).ifPresent(selection::reject);
       }
     }
@@ -251,6 +262,18 @@ final class Inference {
             .anyMatch(
                 one ->
                     one.target().isPresent() && invariant.concerns(one) && invariant.allows(one));
+  }
+
+  /** Adds simple facts for an open step of a goal, and returns whether there were any. */
+  private boolean helpsSolver(Obligation open, ProofModule checked, LemmaSelection selection) {
+    Optional<Action> action =
+        spec.actions().stream().filter(one -> one.name().equals(open.detail())).findFirst();
+    Optional<Property> subject =
+        goals.stream().filter(one -> checked.nameOf(one).equals(open.subject())).findFirst();
+    return open.kind() == Obligation.Kind.STEP
+        && action.isPresent()
+        && subject.isPresent()
+        && selection.addSimpleFacts(action.get(), subject.get());
   }
 
   /** Returns the lemma to give up when the solver neither proves nor refutes an obligation. */

@@ -22,7 +22,8 @@ import java.util.concurrent.TimeoutException;
 public final class InferenceRun {
 
   private final ProofSource source;
-  private final Path destination;
+  private final SearchLimits limits;
+  private final Optional<Path> destination;
   private final ObligationRunner solving;
   private final ProofRun.Listener listener;
   private final InferenceReport report = new InferenceReport();
@@ -39,10 +40,26 @@ public final class InferenceRun {
    */
   public InferenceRun(
       ProofSource source, Path destination, ObligationRunner solving, ProofRun.Listener listener) {
+    this(source, SearchLimits.FULL, Optional.of(destination), solving, listener);
+  }
+
+  private InferenceRun(
+      ProofSource source,
+      SearchLimits limits,
+      Optional<Path> destination,
+      ObligationRunner solving,
+      ProofRun.Listener listener) {
     this.source = source;
+    this.limits = limits;
     this.destination = destination;
     this.solving = solving;
     this.listener = listener;
+  }
+
+  /** Returns a run that searches only briefly, and whose proof module will not be saved. */
+  public static InferenceRun brief(
+      ProofSource source, ObligationRunner solving, ProofRun.Listener listener) {
+    return new InferenceRun(source, SearchLimits.SHORT, Optional.empty(), solving, listener);
   }
 
   /** Returns the source of a protocol's spec, without its proof. */
@@ -97,7 +114,7 @@ public final class InferenceRun {
     listener.onProgress("translating", 0, 0);
     ModuleChecker checker =
         new ModuleChecker(source, scratch.path(), destination, solving, listener);
-    new Inference(source, checker, solving, report, listener).run(task::isCancelled);
+    new Inference(source, limits, checker, solving, report, listener).run(task::isCancelled);
     return true;
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.infer;
 
+import dev.lockstep.prover.internal.concrete.Action;
 import dev.lockstep.prover.internal.concrete.ConcreteSpec;
 import dev.lockstep.prover.internal.concrete.Expression;
 import dev.lockstep.prover.internal.concrete.State;
@@ -7,6 +8,8 @@ import dev.lockstep.prover.internal.concrete.StateSampler;
 import dev.lockstep.prover.internal.lemma.LemmaSearch;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -21,7 +24,8 @@ import java.util.function.Predicate;
  */
 final class LemmaSelection {
 
-  private static final int MAX_OBSTACLES = 250;
+  private static final int MAX_VARIANTS = 6;
+  private static final int MAX_FACTS = 6;
   private static final int MAX_PRUNINGS = 12;
   private static final int QUICK_SEARCH = 500;
   private static final int THOROUGH_SEARCH = 3_000;
@@ -37,7 +41,13 @@ final class LemmaSelection {
   /** The lemmas that seemed needless. They come back first if an obstacle needs them. */
   private final List<Expression> spare = new ArrayList<>();
 
+  private final int maxObstacles;
   private int handled;
+
+  /** The lemmas that were added to help the solver. They are never pruned. */
+  private final List<Property> facts = new ArrayList<>();
+
+  private boolean hasFacts;
 
   /** Creates a selection. The listener learns of each obstacle before it is worked on. */
   LemmaSelection(
@@ -45,12 +55,14 @@ final class LemmaSelection {
       CandidateInvariant invariant,
       ObstacleSearch obstacles,
       LemmaSearch lemmas,
+      int maxObstacles,
       SplittableRandom random,
       Consumer<Obstacle> listener) {
     this.spec = spec;
     this.invariant = invariant;
     this.obstacles = obstacles;
     this.lemmas = lemmas;
+    this.maxObstacles = maxObstacles;
     this.random = random;
     this.listener = listener;
   }
@@ -77,13 +89,28 @@ final class LemmaSelection {
         !found.isEmpty();
         found = obstacles.find(effort)) {
       for (Obstacle obstacle : found) {
-        if (invariant.concerns(obstacle) && invariant.allows(obstacle)) {
-          listener.accept(obstacle);
-          if (handled++ >= MAX_OBSTACLES || !overcome(obstacle)) {
-            return Optional.of(obstacle);
-          }
+        Optional<Obstacle> left = excludeWithVariants(obstacle);
+        if (left.isPresent()) {
+          return left;
         }
       }
+    }
+    return Optional.empty();
+  }
+
+  /** Excludes an obstacle and its variants, and returns the one that remains, if any. */
+  private Optional<Obstacle> excludeWithVariants(Obstacle first) {
+    Optional<Obstacle> next = Optional.of(first).filter(invariant::allows);
+    for (int i = 0; i <= MAX_VARIANTS && next.filter(invariant::concerns).isPresent(); i++) {
+      Obstacle obstacle = next.get();
+      listener.accept(obstacle);
+      if (handled++ >= maxObstacles || !overcome(obstacle)) {
+        return next;
+      }
+      next =
+          invariant.concerns(obstacle) && obstacle.target().isPresent()
+              ? obstacles.variantOf(obstacle)
+              : Optional.empty();
     }
     return Optional.empty();
   }
@@ -134,6 +161,34 @@ final class LemmaSelection {
     spare.removeIf(isRefuted);
   }
 
+  /**
+   * Adds the simplest true lemmas that the invariant does not imply, although no obstacle needs
+   * them. A step may preserve a property only for a reason that takes an induction of its own,
+   * which the solver cannot do. Such a lemma often gives it a shorter argument.
+   *
+   * @return whether any lemma was added. Only the first call adds some
+   */
+  boolean addSimpleFacts(Action action, Property property) {
+    if (hasFacts) {
+      return false;
+    }
+    hasFacts = true;
+    List<Expression> candidates = lemmas.simpleFacts();
+    List<State> allowed = obstacles.breaking(candidates);
+    while (!allowed.isEmpty() && facts.size() < MAX_FACTS) {
+      Expression best =
+          Collections.min(
+              candidates,
+              Comparator.comparingLong(one -> allowed.stream().filter(one::holdsIn).count()));
+      State excluded = allowed.stream().filter(one -> !best.holdsIn(one)).findFirst().orElseThrow();
+      facts.add(
+          Property.lemma(best, new Obstacle(excluded, Optional.of(action), Optional.of(property))));
+      invariant.add(facts.getLast());
+      allowed.removeIf(state -> !best.holdsIn(state));
+    }
+    return !facts.isEmpty();
+  }
+
   /** Removes a lemma for good, because the prover cannot handle it. */
   void reject(Property lemma) {
     lemmas.reject(lemma.condition().formula());
@@ -150,7 +205,7 @@ final class LemmaSelection {
         Optional<Obstacle> reason =
             obstacles.history().stream().filter(obstacle -> needs(obstacle, lemma)).findFirst();
         reason.ifPresent(lemma::setReason);
-        if (reason.isEmpty()) {
+        if (reason.isEmpty() && !facts.contains(lemma)) {
           invariant.removeAlone(lemma);
           spare.add(lemma.condition());
           again = true;

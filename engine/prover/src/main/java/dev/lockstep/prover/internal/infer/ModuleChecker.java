@@ -22,17 +22,15 @@ final class ModuleChecker {
 
   private final ProofSource base;
   private final Path scratch;
-  private final Path destination;
+  private final Optional<Path> destination;
   private final ObligationRunner solving;
   private final ProofRun.Listener listener;
 
-  /**
-   * Creates a checker. The module will be saved in {@code destination}, which is only read here.
-   */
+  /** Creates a checker. The folder in which the module will be saved, if any, is only read here. */
   ModuleChecker(
       ProofSource base,
       Path scratch,
-      Path destination,
+      Optional<Path> destination,
       ObligationRunner solving,
       ProofRun.Listener listener) {
     this.base = base;
@@ -66,8 +64,11 @@ final class ModuleChecker {
   private String freeName(ProofModule module) throws IOException {
     for (int number = 1; ; number++) {
       String name = base.spec().module() + "Inferred" + (number == 1 ? "" : number);
+      if (destination.isEmpty()) {
+        return name;
+      }
       byte[] text = module.text(name).getBytes(StandardCharsets.UTF_8);
-      Path file = destination.resolve(name + ".tla");
+      Path file = destination.get().resolve(name + ".tla");
       if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)
           || (Files.isRegularFile(file)
               && Files.isReadable(file)
@@ -92,7 +93,9 @@ final class ModuleChecker {
         module.goal().isOfTheorems() && base.protocolSpec().isEmpty()
             ? Optional.of(base.spec().module())
             : Optional.empty();
-    ProofResult result = new ProofRun(source, runner, listener).ofInferredProof(asked).result();
+    boolean named = !base.invariants().isEmpty() && base.protocolSpec().isEmpty();
+    ProofResult result =
+        new ProofRun(source, runner, listener).ofInferredProof(asked, named).result();
     return new InferenceResult.Checked(name, module.text(name), result);
   }
 }

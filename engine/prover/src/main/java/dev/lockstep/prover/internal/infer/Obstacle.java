@@ -38,7 +38,8 @@ record Obstacle(State state, Optional<Action> action, Optional<Property> propert
   BitSet variables() {
     BitSet read = new BitSet();
     property.ifPresentOrElse(
-        one -> read.or(one.condition().formula().variables()), () -> read.set(0, state.size()));
+        one -> read.or(one.partBrokenIn(target().orElse(state)).variables()),
+        () -> read.set(0, state.size()));
     return action.map(one -> one.inputsOf(read)).orElse(read);
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.prover.internal.infer;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.prover.internal.concrete.Action;
 import dev.lockstep.prover.internal.concrete.ConcreteSpec;
+import dev.lockstep.prover.internal.concrete.Expression;
 import dev.lockstep.prover.internal.concrete.State;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +29,9 @@ final class ObstacleSearch {
   private static final int ENOUGH_OBSTACLES = 16;
   private static final int SIMILAR_STATES = 20;
   private static final int MOVES_PER_SIMILAR_STATE = 12;
+  private static final int WITNESS_ATTEMPTS = 20_000;
+  private static final int MOVES_PER_SHIFT = 6;
+  private static final int MOVES_PER_VARIANT = 2_000;
 
   private final ConcreteSpec spec;
   private final CandidateInvariant invariant;
@@ -115,6 +119,44 @@ final class ObstacleSearch {
     }
   }
 
+  /**
+   * Returns a state with the same failure that the lemmas still allow, if small changes lead to
+   * one. The lemmas then exclude the given obstacle only by accident. The search prefers states
+   * that break fewer lemmas, and among these the smaller ones, because they are easier to repair.
+   */
+  Optional<Obstacle> variantOf(Obstacle excluded) {
+    Obstacle current = excluded;
+    long broken = invariant.lemmasBrokenBy(current.state());
+    for (int move = 0; move < MOVES_PER_VARIANT && broken > 0; move++) {
+      EvaluationException.throwIfInterrupted();
+      State next = varied(current.state(), move);
+      long count = invariant.lemmasBrokenBy(next);
+      if ((count < broken || (count == broken && next.weight() <= current.state().weight()))
+          && invariant.types().include(next)
+          && invariant.firstFailedGoal(next).isEmpty()
+          && current.in(next).occurs()) {
+        current = current.in(next);
+        broken = count;
+      }
+    }
+    Optional<Obstacle> found = Optional.of(current).filter(invariant::allows);
+    found.ifPresent(history::add);
+    return found;
+  }
+
+  /** Returns almost reachable states that the invariants allow, and that break some conditions. */
+  List<State> breaking(List<Expression> conditions) {
+    List<State> found = new ArrayList<>();
+    for (int i = 0; i < WITNESS_ATTEMPTS; i++) {
+      EvaluationException.throwIfInterrupted();
+      State state = changed(reachable.any(), List.of());
+      if (!conditions.stream().allMatch(one -> one.holdsIn(state)) && invariant.allows(state)) {
+        found.add(state);
+      }
+    }
+    return found;
+  }
+
   /** Returns the obstacles of a state that the solver has proposed, and remembers them. */
   List<Obstacle> at(State state) {
     List<Obstacle> found = new ArrayList<>();
@@ -171,6 +213,12 @@ final class ObstacleSearch {
     return result;
   }
 
+  /** Returns a changed state for a move of a walk that has to preserve a failure. */
+  private State varied(State state, int move) {
+    State shifted = move % MOVES_PER_SHIFT == 0 ? invariant.types().shiftNumbers(state) : state;
+    return shifted.equals(state) ? changed(state, List.of()) : shifted;
+  }
+
   /**
    * Returns other states with the same failure. They share its cause, but not the accidents of the
    * one state.
@@ -180,7 +228,7 @@ final class ObstacleSearch {
     Obstacle current = obstacle;
     for (int i = 0; i < SIMILAR_STATES; i++) {
       for (int move = 0; move < MOVES_PER_SIMILAR_STATE; move++) {
-        Obstacle next = current.in(changed(current.state(), List.of()));
+        Obstacle next = current.in(varied(current.state(), move));
         current = invariant.allows(next) && next.occurs() ? next : current;
       }
       similar.add(current);

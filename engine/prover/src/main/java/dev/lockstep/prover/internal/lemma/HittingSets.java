@@ -27,22 +27,35 @@ final class HittingSets {
     this.chosen = new int[size];
   }
 
-  /** Returns sets of at most {@code size} literals. The limits of the search are counts. */
-  static List<int[]> separating(long[] target, List<long[]> others, int size) {
+  /**
+   * Returns sets of at most {@code size} literals. The limits of the search are counts. If it
+   * reaches one, a second search uses only the preferred literals, so that their sets are not lost.
+   */
+  static List<int[]> separating(long[] target, List<long[]> others, int size, long[] preferred) {
+    HittingSets first = search(target, others, size);
+    if (first.found.size() >= MAX_RESULTS || first.nodes >= MAX_NODES) {
+      long[] few = target.clone();
+      Arrays.setAll(few, i -> target[i] & preferred[i]);
+      first.found.addAll(search(few, others, size).found);
+    }
+    return first.found;
+  }
+
+  private static HittingSets search(long[] target, List<long[]> others, int size) {
+    HittingSets search = new HittingSets(target, size);
     long[] order = new long[others.size()];
     for (int i = 0; i < order.length; i++) {
       long distance = difference(target, others.get(i));
       if (distance == 0) {
-        return List.of();
+        return search;
       }
       order[i] = (distance << Integer.SIZE) | i;
     }
     Arrays.sort(order);
     long[][] rows = new long[order.length][];
     Arrays.setAll(rows, i -> others.get((int) order[i]));
-    HittingSets search = new HittingSets(target, size);
     search.extend(0, rows, rows.length);
-    return search.found;
+    return search;
   }
 
   private static int difference(long[] target, long[] row) {

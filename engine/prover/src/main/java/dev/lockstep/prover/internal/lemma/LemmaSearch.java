@@ -119,6 +119,27 @@ public final class LemmaSearch {
     return best.map(Found::lemma);
   }
 
+  /** Returns the true lemmas that have one simple literal and at most one slot. */
+  public List<Expression> simpleFacts() {
+    List<Expression> facts = new ArrayList<>();
+    for (int slots = 0; slots <= 1; slots++) {
+      for (List<Range> ranges : multisets(vocabulary.ranges(), slots)) {
+        EvaluationException.throwIfInterrupted();
+        Template template = templates.computeIfAbsent(ranges, key -> new Template(key, vocabulary));
+        List<long[]> rows = template.rowsOfAll(core);
+        BitSet.valueOf(template.simpleLiterals()).stream()
+            .mapToObj(literal -> new int[] {literal})
+            .filter(literals -> !anyHasAll(rows, literals))
+            .map(template::lemma)
+            .filter(formula -> !rejected.contains(formula))
+            .map(spec::compile)
+            .filter(lemma -> refutation(lemma).isEmpty())
+            .forEach(facts::add);
+      }
+    }
+    return facts;
+  }
+
   /** Returns the templates of a size that no earlier size has covered, fewest slots first. */
   private List<Template> templates(int index, Observation target, BitSet variables) {
     Size size = sizes.get(index);
@@ -164,6 +185,7 @@ public final class LemmaSearch {
       List<Candidate> candidates) {
     List<long[]> rows = template.rowsOfAll(core);
     long[] mask = template.literalsOver(variables);
+    long[] simple = template.simpleLiterals();
     Set<BitSet> tried = new HashSet<>();
     Set<BitSet> distinct = new HashSet<>();
     List<List<long[]>> otherRows = new ArrayList<>();
@@ -173,7 +195,7 @@ public final class LemmaSearch {
       if (fruitful >= MAX_TARGET_ROWS || !tried.add(BitSet.valueOf(row))) {
         continue;
       }
-      List<int[]> sets = HittingSets.separating(row, rows, size);
+      List<int[]> sets = HittingSets.separating(row, rows, size, simple);
       fruitful += sets.isEmpty() ? 0 : 1;
       for (int[] literals : sets) {
         BitSet set = IntStream.of(literals).collect(BitSet::new, BitSet::set, BitSet::or);

@@ -32,6 +32,9 @@ final class SpecPatterns {
 
   private static final int MAX_PATTERNS = 400;
   private static final int MAX_HOLES = 3;
+  private static final int BASE_COST = 3;
+  private static final int BINDER_COST = 5;
+  private static final int FREE_BINDERS = 3;
 
   private static final Set<Operator> RELATIONS =
       Set.of(
@@ -46,7 +49,7 @@ final class SpecPatterns {
           Operator.AT_LEAST);
 
   /** A formula whose free names, the holes, may be replaced by expressions of their types. */
-  record Pattern(Formula formula, ValueType type, List<TypedTerm> holes) {}
+  record Pattern(Formula formula, ValueType type, List<TypedTerm> holes, int cost) {}
 
   private final Symbols symbols;
   private final TypeGuesser guesser;
@@ -130,7 +133,7 @@ final class SpecPatterns {
         IntStream.range(0, holes.size())
             .mapToObj(i -> TypedTerm.closed(holes.get(i), types.get(i)))
             .toList();
-    patterns.add(new Pattern(formula, type, typed));
+    patterns.add(new Pattern(formula, type, typed, cost(formula)));
     // A guard about a chosen set, such as a quorum, leaves behind that some such set exists.
     for (Formula.Binder binder : needed) {
       int hole = holes.indexOf(binder.local());
@@ -143,6 +146,18 @@ final class SpecPatterns {
         add(Formulas.exists(binder.local(), binder.set(), formula), outer);
       }
     }
+  }
+
+  /** Returns the cost of a pattern. One with many quantifiers is hard to read and to prove. */
+  private static int cost(Formula formula) {
+    return BASE_COST + BINDER_COST * Math.max(0, binders(formula) - FREE_BINDERS);
+  }
+
+  private static int binders(Formula formula) {
+    return formula instanceof Formula.Named
+        ? 0
+        : formula.parts().stream().mapToInt(SpecPatterns::binders).sum()
+            + (formula instanceof Formula.Binder ? 1 : 0);
   }
 
   /** Returns the types of formulas, for random values of the names that the binders bind. */

@@ -25,6 +25,7 @@ final class Template {
 
   private static final int LITERAL_COST = 10;
   private static final int SLOT_COST = 2;
+  private static final int SIMPLE_ATOM_COST = 1;
 
   /** The extra cost of a literal that makes the lemma claim that something exists. */
   private static final int EXISTENCE_COST = 5;
@@ -127,6 +128,18 @@ final class Template {
       BitSet others = (BitSet) part.group().variablesOf(literal - part.offset()).clone();
       others.andNot(variables);
       if (others.isEmpty()) {
+        mask[literal >> 6] |= 1L << literal;
+      }
+    }
+    return mask;
+  }
+
+  /** Returns a bit for each literal whose atom costs little, such as a plain comparison. */
+  long[] simpleLiterals() {
+    long[] mask = new long[words];
+    for (int literal = 0; literal < partOfLiteral.size(); literal++) {
+      Part part = partOfLiteral.get(literal);
+      if (part.group().atomOf(literal - part.offset()).cost() <= SIMPLE_ATOM_COST) {
         mask[literal >> 6] |= 1L << literal;
       }
     }

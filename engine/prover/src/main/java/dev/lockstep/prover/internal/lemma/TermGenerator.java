@@ -163,7 +163,7 @@ final class TermGenerator {
       for (int i = 0; i < parts.size(); i++) {
         values.put((Formula.Local) pattern.holes().get(i).formula(), parts.get(i).formula());
       }
-      int cost = 3 + parts.stream().mapToInt(TypedTerm::cost).sum();
+      int cost = pattern.cost() + parts.stream().mapToInt(TypedTerm::cost).sum();
       found.add(TypedTerm.of(pattern.formula().with(values), pattern.type(), cost, parts));
     }
     return found;

@@ -186,7 +186,7 @@ final class ProofRequest {
   }
 
   /** Returns the theorems and lemmas of all modules that a proof of this request does not cover. */
-  List<OmittedTheorem> omitted(Proof proof, Optional<String> goalModule) {
+  List<OmittedTheorem> omitted(Proof proof, Optional<String> goalModule, boolean namedGoals) {
     ProofCoverage coverage = new ProofCoverage(proof);
     List<OmittedTheorem> omitted = new ArrayList<>();
     for (Statement statement : module.theorems()) {
@@ -203,7 +203,7 @@ final class ProofRequest {
         }
       } else if (!coverage.covers(statement)) {
         omitted.add(
-            narrowed
+            narrowed || namedGoals
                 ? new OmittedTheorem(
                     statement, Cause.UNREQUESTED, "--invariant does not ask for it.")
                 : new OmittedTheorem(statement, Cause.EXTENDED, "it is in an extended module."));

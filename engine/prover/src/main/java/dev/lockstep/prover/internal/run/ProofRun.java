@@ -65,6 +65,7 @@ public final class ProofRun {
   private volatile List<String> replaced = List.of();
   private volatile List<OmittedTheorem> leftOut = List.of();
   private volatile boolean inferred;
+  private volatile boolean namedGoals;
   private volatile Optional<String> goalModule = Optional.empty();
   private volatile int total;
   private volatile Optional<ProofCounterexample> violation = Optional.empty();
@@ -81,8 +82,10 @@ public final class ProofRun {
    *
    * @param theoremsOf the extended module whose theorems the user asked for, if any. The result is
    *     at best partly proved unless the proof covers all of them
+   * @param named whether the user named the invariants, and so asked for no theorem
    */
-  public ProofRun ofInferredProof(Optional<String> theoremsOf) {
+  public ProofRun ofInferredProof(Optional<String> theoremsOf, boolean named) {
+    namedGoals = named;
     inferred = true;
     goalModule = theoremsOf;
     return this;
@@ -266,7 +269,7 @@ public final class ProofRun {
     specification = proof.specifications().getFirst().name();
     lemmas = ProofStatements.sideLemmas(proof);
     supporting = ProofStatements.supportingInvariants(proof, request.plain().proof());
-    leftOut = request.omitted(proof, goalModule);
+    leftOut = request.omitted(proof, goalModule, namedGoals);
     noteOmissions(proof, config);
     for (ModuleTree.Statement unused : request.unusedAssumptions()) {
       notes.add(

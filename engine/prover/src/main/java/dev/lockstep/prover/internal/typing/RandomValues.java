@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Draws small values of a type in one instance, and makes small random changes to values. */
 final class RandomValues {
 
-  private static final int LARGEST_NUMBER = 4;
+  static final int LARGEST_NUMBER = 4;
   private static final int MAX_DRAWN_ITEMS = 3;
 
   private final SpecConstants constants;

@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.typing;
 
 import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.prover.internal.concrete.ConcreteSpec;
 import dev.lockstep.prover.internal.concrete.Expression;
@@ -9,6 +10,7 @@ import dev.lockstep.prover.internal.formula.Formula;
 import dev.lockstep.prover.internal.formula.Formulas;
 import dev.lockstep.tlc.internal.term.Operator;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -119,6 +121,31 @@ public final class StateTypes {
   public State change(State state, int variable) {
     return replace(
         state, variable, values -> values.change(state.get(variable), types.get(variable)));
+  }
+
+  /**
+   * Returns a state in which all numbers from some threshold on are larger or smaller by one. Equal
+   * numbers stay equal, which changes of single values rarely achieve. The result may lie outside
+   * the types.
+   */
+  public State shiftNumbers(State state) {
+    int threshold = random.nextInt(RandomValues.LARGEST_NUMBER + 1);
+    int shift = threshold == 0 || random.nextBoolean() ? 1 : -1;
+    Value[] values = new Value[state.size()];
+    Arrays.setAll(values, i -> shifted(state.get(i), threshold, shift));
+    return new State(state.instance(), values);
+  }
+
+  private static Value shifted(Value value, int threshold, int shift) {
+    if (value.kind() == Value.INTEGER) {
+      return value.asInteger() < threshold ? value : Value.of(value.asInteger() + shift);
+    }
+    if (value.items().length == 0) {
+      return value;
+    }
+    Value[] items =
+        Stream.of(value.items()).map(one -> shifted(one, threshold, shift)).toArray(Value[]::new);
+    return value.kind() == Value.SET ? Sets.of(items) : Value.function(value.domain(), items);
   }
 
   /** Returns a state of the same instance, in which most variables have random values. */
