@@ -135,6 +135,19 @@ class LauncherTest {
   }
 
   @Test
+  void a_short_validation_starts_from_the_patched_jar_if_it_exists() throws Exception {
+    String patched = "word -Dlockstep.patched.spec=true\n";
+    assertThat(lockstep("validate", "raft", "run.ndjson").out()).doesNotContain(patched);
+
+    Files.writeString(root.resolve("target/lockstep/app/patched.jar"), "classes");
+    Files.writeString(root.resolve("target/lockstep/app/validate-25.0.1.jsa"), "classes");
+
+    assertThat(lockstep("validate", "raft", "run.ndjson").out())
+        .contains(patched, "/patched.jar:", "/validate-25.0.1.jsa\n");
+    assertThat(lockstep("validate", "raft", "run.ndjson.gz").out()).doesNotContain(patched);
+  }
+
+  @Test
   void every_verb_gets_a_large_stack_for_recursive_operators() throws Exception {
     for (String verb : List.of("check", "validate", "watch", "warm", "verify")) {
       assertThat(lockstep(verb).out()).as(verb).contains("word -Xss16m\n");
@@ -142,7 +155,7 @@ class LauncherTest {
   }
 
   @Test
-  void only_a_check_of_one_model_starts_from_the_patched_jar_if_it_exists() throws Exception {
+  void a_check_of_one_model_starts_from_the_patched_jar_if_it_exists() throws Exception {
     String patched = "word -Dlockstep.patched=true\n";
     assertThat(lockstep("check", "--spec", "My.tla").out()).doesNotContain(patched);
 

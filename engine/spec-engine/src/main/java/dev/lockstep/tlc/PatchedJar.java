@@ -15,12 +15,18 @@ import java.util.zip.ZipOutputStream;
  * modifies. With this jar at the front of the class path, the copy of TLC on the class path can
  * serve as a {@link TlcWorld}. The JVM can then load TLC from its class data sharing archive, and
  * no class has to be read from a jar or patched at run time. The launcher uses this jar when it
- * runs checks.
+ * runs checks and short validations.
  */
 final class PatchedJar {
 
   /** The system property that the launcher sets when the jar is on the class path. */
   static final String PROPERTY = "lockstep.patched";
+
+  /**
+   * The system property that gives the copy on the class path to the first {@link Spec}. Without
+   * it, that copy is kept for a check, before which a command may load a spec only to inspect it.
+   */
+  static final String FOR_SPEC_PROPERTY = "lockstep.patched.spec";
 
   private PatchedJar() {}
 

@@ -39,7 +39,7 @@ public interface Spec extends AutoCloseable {
    * @throws SpecException in the same cases as {@link #load(SpecSource)}
    */
   static Spec load(SpecSource source, Engine engine) throws SpecException {
-    TlcWorld tlcCopy = TlcWorld.take();
+    TlcWorld tlcCopy = TlcWorld.takeForSpec();
     try {
       return (Spec)
           tlcCopy.load(

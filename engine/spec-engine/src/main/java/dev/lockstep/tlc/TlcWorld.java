@@ -113,6 +113,13 @@ final class TlcWorld {
   }
 
   /**
+   * Returns a copy for a {@link Spec}. If the launcher says so, this is the one on the class path.
+   */
+  static TlcWorld takeForSpec() {
+    return Boolean.getBoolean(PatchedJar.FOR_SPEC_PROPERTY) ? takeForCheck() : take();
+  }
+
+  /**
    * Calls {@code load} of a bridge class in a pooled copy, and returns the copy to the pool. The
    * result must not depend on TLC afterwards.
    */
