@@ -7,7 +7,8 @@ import java.util.Arrays;
 /**
  * A hash table that assigns consecutive numbers to keys, starting at 0, in the order in which they
  * are first seen. Each key is a fixed number of longs. The liveness check looks up every edge here,
- * so this table supports prefetching, which the general {@code FingerprintIndex} does not.
+ * so this table supports prefetching, which the general {@code FingerprintIndex} does not. This
+ * class is not thread-safe, but any thread may use a {@link View} of it.
  */
 final class KeyNumbering {
 
@@ -18,10 +19,6 @@ final class KeyNumbering {
   private int[] slots = new int[64];
 
   private int size;
-
-  /** Prevents the JIT compiler from eliminating the reads in {@link #prefetch}. */
-  @SuppressWarnings("UnusedVariable")
-  private long prefetched;
 
   KeyNumbering(int width) {
     this.width = width;
@@ -40,12 +37,9 @@ final class KeyNumbering {
     return Arrays.copyOfRange(keys, number * width, (number + 1) * width);
   }
 
-  /**
-   * Loads a key's table entry into the processor's cache. The cache misses of consecutive calls
-   * overlap.
-   */
-  void prefetch(long[] words, int offset) {
-    prefetched += keys[Math.max(0, slots[hash(words, offset) & (slots.length - 1)] - 1) * width];
+  /** Returns a view of the keys so far. It must be handed to other threads safely. */
+  View view() {
+    return new View();
   }
 
   /**
@@ -56,16 +50,16 @@ final class KeyNumbering {
     int mask = slots.length - 1;
     int slot = hash(words, offset) & mask;
     for (; slots[slot] != 0; slot = (slot + 1) & mask) {
-      if (matches(slots[slot] - 1, words, offset)) {
+      if (matches(keys, slots[slot] - 1, words, offset)) {
         return slots[slot] - 1;
       }
     }
     return add(slot, words, offset);
   }
 
-  private boolean matches(int number, long[] words, int offset) {
+  private boolean matches(long[] known, int number, long[] words, int offset) {
     for (int i = 0; i < width; i++) {
-      if (keys[number * width + i] != words[offset + i]) {
+      if (known[number * width + i] != words[offset + i]) {
         return false;
       }
     }
@@ -105,5 +99,46 @@ final class KeyNumbering {
       hash = Value.mix(hash + words[offset + i]);
     }
     return (int) hash;
+  }
+
+  /**
+   * The keys that were known at some moment. A view shares the table's arrays, in which only empty
+   * slots change, and ignores the later keys. It can therefore be read without a lock.
+   */
+  final class View {
+
+    /** The result of {@link #find} for a key that is not in this view. */
+    static final int ABSENT = -1;
+
+    private final long[] knownKeys = keys;
+    private final int[] knownSlots = slots;
+    private final int knownSize = size;
+
+    int size() {
+      return knownSize;
+    }
+
+    /**
+     * Loads a key's table entry into the processor's cache. The cache misses of consecutive calls
+     * overlap.
+     *
+     * @return a number that the caller must store, so that the JIT compiler keeps the reads
+     */
+    long prefetch(long[] words, int offset) {
+      int entry = knownSlots[hash(words, offset) & (knownSlots.length - 1)];
+      return knownKeys[Math.max(0, Math.min(entry, knownSize) - 1) * width];
+    }
+
+    int find(long[] words, int offset) {
+      int mask = knownSlots.length - 1;
+      for (int slot = hash(words, offset) & mask; ; slot = (slot + 1) & mask) {
+        int number = knownSlots[slot] - 1;
+        if (number < 0 || number >= knownSize) {
+          return ABSENT;
+        } else if (matches(knownKeys, number, words, offset)) {
+          return number;
+        }
+      }
+    }
   }
 }

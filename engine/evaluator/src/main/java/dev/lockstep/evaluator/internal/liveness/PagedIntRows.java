@@ -42,11 +42,8 @@ final class PagedIntRows implements AutoCloseable {
     pages.add(IntBuffer.wrap(lastPage));
   }
 
-  /**
-   * Starts a new row and returns its address. The caller must then call {@link #append} {@code
-   * length} times.
-   */
-  long begin(int length) {
+  /** Adds {@code length} items of an array as a row, and returns its address. */
+  long add(int[] items, int from, int length) {
     if (used + length > lastPage.length) {
       freeBytes -= (long) Integer.BYTES * lastPage.length;
       if (freeBytes < 0) {
@@ -56,11 +53,9 @@ final class PagedIntRows implements AutoCloseable {
       used = 0;
       pages.add(IntBuffer.wrap(lastPage));
     }
-    return ((long) (pages.size() - 1) << Integer.SIZE) | used;
-  }
-
-  void append(int item) {
-    lastPage[used++] = item;
+    System.arraycopy(items, from, lastPage, used, length);
+    used += length;
+    return ((long) (pages.size() - 1) << Integer.SIZE) | (used - length);
   }
 
   IntBuffer page(long address) {

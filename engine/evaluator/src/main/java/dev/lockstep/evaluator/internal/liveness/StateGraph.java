@@ -50,6 +50,11 @@ final class StateGraph implements AutoCloseable {
    */
   private final PagedIntRows rows;
 
+  /** The states and the labels that {@link #add} looks up before it takes the lock. */
+  private volatile KeyNumbering.View knownStates;
+
+  private volatile KeyNumbering.View knownLabels;
+
   private long[] addresses = new long[16];
   private int expanded;
   private int limit = Integer.MAX_VALUE;
@@ -72,8 +77,9 @@ final class StateGraph implements AutoCloseable {
     this.labels = new KeyNumbering(labelWords);
     this.rows = new PagedIntRows(folder, edgeBytes);
     // The row at address 0 serves for all states that have not been added.
-    rows.begin(1);
-    rows.append(0);
+    rows.add(new int[] {0}, 0, 1);
+    this.knownStates = states.view();
+    this.knownLabels = labels.view();
   }
 
   /**
@@ -133,7 +139,8 @@ final class StateGraph implements AutoCloseable {
   }
 
   /**
-   * Adds a batch of states. Batching reduces contention between workers.
+   * Adds a batch of states. Most keys and labels are known already, and are looked up without the
+   * lock.
    *
    * @param batch for each state, the number of its edges, followed by the target's key and the
    *     label's words for each edge. The first edge is the stuttering step, whose target identifies
@@ -146,46 +153,75 @@ final class StateGraph implements AutoCloseable {
       System.arraycopy(batch, 0, record, 1, length);
       log.append(record, record.length);
     }
-    addStates(batch, length);
+    KeyNumbering.View stateView = knownStates;
+    KeyNumbering.View labelView = knownLabels;
+    // The last item only keeps the JIT compiler from eliminating the prefetching.
+    int[] items = new int[length + 1];
+    if (stateView.size() > CACHED_STATES) {
+      items[length] = (int) prefetch(stateView, batch, length);
+    }
+    IntList newStates = new IntList();
+    IntList newLabels = new IntList();
+    int count = 0;
+    for (int at = 0; at < length; ) {
+      int degree = (int) batch[at++];
+      items[count++] = degree;
+      for (int edge = 0; edge < degree; edge++, at += 1 + labelWords) {
+        lookUp(stateView, batch, at, items, count++, newStates);
+        lookUp(labelView, batch, at + 1, items, count++, newLabels);
+      }
+    }
+    addRows(batch, items, count, newStates, newLabels);
   }
 
-  private synchronized void addStates(long[] batch, int length) {
-    long start = SerialProfile.now();
-    if (states.size() > CACHED_STATES) {
-      prefetch(batch, length);
-    }
+  private long prefetch(KeyNumbering.View view, long[] batch, int length) {
+    long sum = 0;
     for (int at = 0; at < length; ) {
-      at = addState(batch, at);
+      for (long left = batch[at++]; left > 0; left--, at += 1 + labelWords) {
+        sum += view.prefetch(batch, at);
+      }
     }
+    return sum;
+  }
+
+  /**
+   * Stores the number of the key at {@code batch[at]} in an item. If the key is unknown, the item
+   * gets the key's position instead, and is added to {@code missing}.
+   */
+  private static void lookUp(
+      KeyNumbering.View view, long[] batch, int at, int[] items, int item, IntList missing) {
+    items[item] = view.find(batch, at);
+    if (items[item] == KeyNumbering.View.ABSENT) {
+      items[item] = at;
+      missing.add(item);
+    }
+  }
+
+  private synchronized void addRows(
+      long[] batch, int[] items, int count, IntList newStates, IntList newLabels) {
+    long start = SerialProfile.now();
+    number(states, batch, items, newStates);
+    number(labels, batch, items, newLabels);
+    for (int at = 0; at < count; at += 1 + 2 * items[at]) {
+      int state = items[at + 1 + 2 * STUTTERING];
+      if (state >= addresses.length) {
+        addresses = Arrays.copyOf(addresses, IntList.grownLength(state));
+      }
+      addresses[state] = rows.add(items, at, 1 + 2 * items[at]);
+      expanded++;
+    }
+    knownStates = states.view();
+    knownLabels = labels.view();
     SerialProfile.add(SerialProfile.Part.GRAPH, start);
     if (states.bytes() + labels.bytes() + (long) Long.BYTES * addresses.length > tableBytes) {
       throw new OutOfMemoryError("the graph of states has outgrown its share of the heap");
     }
   }
 
-  private void prefetch(long[] batch, int length) {
-    for (int at = 0; at < length; ) {
-      for (long left = batch[at++]; left > 0; left--, at += 1 + labelWords) {
-        states.prefetch(batch, at);
-      }
+  private static void number(KeyNumbering table, long[] batch, int[] items, IntList missing) {
+    for (int i = 0; i < missing.size(); i++) {
+      items[missing.get(i)] = table.number(batch, items[missing.get(i)]);
     }
-  }
-
-  private int addState(long[] batch, int start) {
-    int degree = (int) batch[start];
-    int at = start + 1;
-    int state = states.number(batch, at);
-    if (state >= addresses.length) {
-      addresses = Arrays.copyOf(addresses, IntList.grownLength(state));
-    }
-    addresses[state] = rows.begin(1 + 2 * degree);
-    rows.append(degree);
-    for (int edge = 0; edge < degree; edge++, at += 1 + labelWords) {
-      rows.append(edge == STUTTERING ? state : states.number(batch, at));
-      rows.append(labels.number(batch, at + 1));
-    }
-    expanded++;
-    return at;
   }
 
   /** Returns the number of states that have been added. */
