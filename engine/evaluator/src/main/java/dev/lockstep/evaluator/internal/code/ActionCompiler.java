@@ -108,12 +108,7 @@ final class ActionCompiler {
     ExpressionNode condition = compiler.compile(action.operand(0));
     ActionStep then = compile(action.operand(1), next);
     ActionStep otherwise = compile(action.operand(2), next);
-    return new ActionStep() {
-      @Override
-      boolean run(Value[] frame, int unassigned) {
-        return (condition.test(frame) ? then : otherwise).run(frame, unassigned);
-      }
-    };
+    return new ConditionalStep(condition, then, otherwise);
   }
 
   private ActionStep guard(Term guard, ActionStep rest) {
@@ -123,7 +118,7 @@ final class ActionCompiler {
     int maxWays = last == null ? 1 : Integer.MAX_VALUE;
     return new ActionStep.Branching(compiler.compileLazily(guard), rest) {
       @Override
-      boolean run(Value[] frame, int unassigned) {
+      boolean execute(Value[] frame, int unassigned) {
         if (unassigned == 0) {
           return runAsPredicate(frame, unassigned);
         }

@@ -14,7 +14,7 @@ abstract class ActionStep {
   static final ActionStep STOP =
       new ActionStep() {
         @Override
-        boolean run(Value[] frame, int unassigned) {
+        boolean execute(Value[] frame, int unassigned) {
           return true;
         }
       };
@@ -25,7 +25,22 @@ abstract class ActionStep {
    * @param unassigned the number of variables that have no next value yet. Once it is zero, TLC
    *     evaluates the remaining conjuncts as plain predicates, which do not branch
    */
-  abstract boolean run(Value[] frame, int unassigned);
+  final boolean run(Value[] frame, int unassigned) {
+    // The frequent steps are called directly, for the reason that ExpressionNode gives.
+    if (this instanceof ConjunctionStep conjunction) {
+      return conjunction.runFrom(0, frame, unassigned);
+    } else if (this instanceof FinalStep last) {
+      return last.execute(frame, unassigned);
+    } else if (this instanceof ChoiceStep choice) {
+      return choice.execute(frame, unassigned);
+    } else if (this instanceof ConditionalStep conditional) {
+      return conditional.execute(frame, unassigned);
+    }
+    return execute(frame, unassigned);
+  }
+
+  /** Implements {@link #run}. */
+  abstract boolean execute(Value[] frame, int unassigned);
 
   /** A step that can be true in several ways. */
   abstract static class Branching extends ActionStep {

@@ -37,7 +37,7 @@ public final class ActionTracker {
   ActionStep mark(int action, ActionStep body) {
     return new ActionStep() {
       @Override
-      boolean run(Value[] frame, int unassigned) {
+      boolean execute(Value[] frame, int unassigned) {
         if (current != NONE) {
           return body.run(frame, unassigned);
         }

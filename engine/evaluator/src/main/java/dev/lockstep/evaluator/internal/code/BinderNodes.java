@@ -2,17 +2,13 @@ package dev.lockstep.evaluator.internal.code;
 
 import dev.lockstep.evaluator.internal.term.RecursiveDefinition;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Value;
-import dev.lockstep.evaluator.internal.value.ValueInterner;
-import dev.lockstep.evaluator.internal.value.ValueOrder;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Factory methods for the nodes that bind slots (the storage for variables and bound names) without
- * looping over a collection: {@code LET}, arguments, recursive calls and {@code EXCEPT}. Each node
- * restores the old values of its slots afterwards, because recursion can enter the same node again.
+ * looping over a collection: {@code LET}, arguments and recursive calls. Each node restores the old
+ * values of its slots afterwards, because recursion can enter the same node again.
  */
 final class BinderNodes {
 
@@ -27,8 +23,7 @@ final class BinderNodes {
   }
 
   @SuppressWarnings("NullAway") // a slot may be empty
-  private static Value evaluateWith(
-      Value[] frame, int slot, @Nullable Value bound, ExpressionNode body) {
+  static Value evaluateWith(Value[] frame, int slot, @Nullable Value bound, ExpressionNode body) {
     Value outer = frame[slot];
     frame[slot] = bound;
     try {
@@ -38,13 +33,14 @@ final class BinderNodes {
     }
   }
 
-  static ExpressionNode let(int slot, ExpressionNode bound, ExpressionNode body) {
-    return new ExpressionNode() {
-      @Override
-      Value evaluate(Value[] frame) {
-        return evaluateWith(frame, slot, bound.value(frame), body);
-      }
-    };
+  static boolean testWith(Value[] frame, int slot, Value bound, ExpressionNode body) {
+    Value outer = frame[slot];
+    frame[slot] = bound;
+    try {
+      return body.test(frame);
+    } finally {
+      frame[slot] = outer;
+    }
   }
 
   static ExpressionNode argument(int slot, ExpressionNode argument, ExpressionNode body) {
@@ -83,40 +79,25 @@ final class BinderNodes {
     };
   }
 
-  /** Returns the node for an {@link Op#EXCEPT} term. */
-  static ExpressionNode except(
-      int slot, ExpressionNode[] operands, ValueInterner interner, WarningTracker warnings) {
-    int last = operands.length - 1;
-    return new ExpressionNode() {
-      @Override
-      Value evaluate(Value[] frame) {
-        return changed(operands[0].value(frame), 1, frame);
-      }
+  /** The node for a {@code LET} whose value is stored in a slot. */
+  static final class Let extends ExpressionNode {
+    private final int slot;
+    private final ExpressionNode bound;
+    private final ExpressionNode body;
 
-      private Value changed(Value function, int depth, Value[] frame) {
-        Value key = operands[depth].value(frame);
-        int index = Functions.indexOf(function, key);
-        if (index < 0) {
-          return unchanged(function, key, frame);
-        }
-        Value old = function.items()[index];
-        Value value =
-            depth + 1 == last
-                ? evaluateWith(frame, slot, old, operands[last])
-                : changed(old, depth + 1, frame);
-        return interner.with(function, index, value);
-      }
+    Let(int slot, ExpressionNode bound, ExpressionNode body) {
+      this.slot = slot;
+      this.bound = bound;
+      this.body = body;
+    }
 
-      private Value unchanged(Value function, Value key, Value[] frame) {
-        if ((function.isSequence() && key.kind() != Value.INTEGER)
-            || (ValueOrder.isRecord(function) && key.kind() != Value.STRING)) {
-          throw EvaluationException.error("a key of EXCEPT is of the wrong kind");
-        }
-        // TLC evaluates all keys of the path first, and one of them may fail.
-        values(Arrays.copyOfRange(operands, 1, last), frame);
-        warnings.raise(this);
-        return function;
-      }
-    };
+    @Override
+    Value evaluate(Value[] frame) {
+      return evaluateWith(frame, slot, bound.value(frame), body);
+    }
+
+    boolean decide(Value[] frame) {
+      return testWith(frame, slot, bound.value(frame), body);
+    }
   }
 }

@@ -19,7 +19,7 @@ final class CandidateCounter {
   ActionStep before(ActionStep next) {
     return new ActionStep() {
       @Override
-      boolean run(Value[] frame, int unassigned) {
+      boolean execute(Value[] frame, int unassigned) {
         if (unassigned > 0 || isTestingCandidate) {
           return next.run(frame, unassigned);
         }

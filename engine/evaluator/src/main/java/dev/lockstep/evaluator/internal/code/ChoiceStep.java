@@ -36,7 +36,7 @@ final class ChoiceStep extends ActionStep.Branching {
   }
 
   @Override
-  boolean run(Value[] frame, int unassigned) {
+  boolean execute(Value[] frame, int unassigned) {
     Value outer = frame[slot];
     if (unassigned == 0 || (isAssignment && outer != null)) {
       return runAsPredicate(frame, unassigned);

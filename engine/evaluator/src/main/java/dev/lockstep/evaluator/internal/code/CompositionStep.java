@@ -46,7 +46,7 @@ final class CompositionStep extends ActionStep.Branching {
   }
 
   @Override
-  boolean run(Value[] frame, int unassigned) {
+  boolean execute(Value[] frame, int unassigned) {
     if (unassigned == 0) {
       return runAsPredicate(frame, unassigned);
     }
@@ -99,7 +99,7 @@ final class CompositionStep extends ActionStep.Branching {
     ActionStep second =
         new ActionStep() {
           @Override
-          boolean run(Value[] frame, int unassigned) {
+          boolean execute(Value[] frame, int unassigned) {
             return condition.test(frame);
           }
         };
@@ -114,7 +114,7 @@ final class CompositionStep extends ActionStep.Branching {
   /** Runs the conjuncts that follow the composition, with the start state as the current state. */
   private final class Return extends ActionStep {
     @Override
-    boolean run(Value[] frame, int unassigned) {
+    boolean execute(Value[] frame, int unassigned) {
       changeDepth(-1);
       try {
         return runFrom(start, next, frame, unassigned);

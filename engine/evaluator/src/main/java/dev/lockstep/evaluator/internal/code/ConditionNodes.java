@@ -1,63 +1,21 @@
 package dev.lockstep.evaluator.internal.code;
 
-import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.evaluator.internal.value.ValueOrder;
 
-/** Factory methods for the nodes of logical operators and comparisons. */
+/** The nodes of logical operators and comparisons. */
 final class ConditionNodes {
 
   private ConditionNodes() {}
 
-  /**
-   * Returns a conjunction if {@code deciding} is false, and a disjunction if it is true. Evaluation
-   * stops at the first operand whose value is {@code deciding}.
-   */
-  static ExpressionNode junction(ExpressionNode[] operands, boolean deciding) {
-    return new ExpressionNode.Condition() {
-      @Override
-      boolean decide(Value[] frame) {
-        for (ExpressionNode operand : operands) {
-          if (operand.test(frame) == deciding) {
-            return deciding;
-          }
-        }
-        return !deciding;
-      }
-    };
-  }
-
   static ExpressionNode not(ExpressionNode operand) {
-    return new ExpressionNode.Condition() {
-      @Override
-      boolean decide(Value[] frame) {
-        return !operand.test(frame);
-      }
-    };
-  }
-
-  static ExpressionNode ifThenElse(
-      ExpressionNode condition, ExpressionNode then, ExpressionNode otherwise) {
-    return new ExpressionNode() {
-      @Override
-      Value evaluate(Value[] frame) {
-        return (condition.test(frame) ? then : otherwise).value(frame);
-      }
-
-      @Override
-      boolean decide(Value[] frame) {
-        return (condition.test(frame) ? then : otherwise).test(frame);
-      }
-    };
+    return operand instanceof Equal equal
+        ? new Equal(equal.left, equal.right, !equal.expected)
+        : new Not(operand);
   }
 
   static ExpressionNode equal(ExpressionNode left, ExpressionNode right) {
-    return new ExpressionNode.Condition() {
-      @Override
-      boolean decide(Value[] frame) {
-        return ValueOrder.equal(left.value(frame), right.value(frame));
-      }
-    };
+    return new Equal(left, right, true);
   }
 
   static ExpressionNode pairsEqual(ExpressionNode[] operands) {
@@ -76,26 +34,6 @@ final class ConditionNodes {
     };
   }
 
-  /** Returns the node for {@code left + gap <= right}. */
-  static ExpressionNode atMost(ExpressionNode left, long gap, ExpressionNode right) {
-    return new ExpressionNode.Condition() {
-      @Override
-      boolean decide(Value[] frame) {
-        return left.value(frame).asInteger() + gap <= right.value(frame).asInteger();
-      }
-    };
-  }
-
-  static ExpressionNode member(ExpressionNode element, ExpressionNode set) {
-    return new ExpressionNode.Condition() {
-      @Override
-      boolean decide(Value[] frame) {
-        Value value = element.value(frame);
-        return Sets.contains(set.value(frame), value);
-      }
-    };
-  }
-
   static ExpressionNode enabled(ActionStep action, int[] primedSlots) {
     return new ExpressionNode.Condition() {
       @Override
@@ -107,5 +45,77 @@ final class ConditionNodes {
         return hasStep;
       }
     };
+  }
+
+  /** The node for {@code ~}. */
+  static final class Not extends ExpressionNode.Condition {
+    private final ExpressionNode operand;
+
+    private Not(ExpressionNode operand) {
+      this.operand = operand;
+    }
+
+    @Override
+    boolean decide(Value[] frame) {
+      return !operand.test(frame);
+    }
+  }
+
+  /** The node for {@code =} and {@code #}. */
+  static final class Equal extends ExpressionNode.Condition {
+    private final ExpressionNode left;
+    private final ExpressionNode right;
+    private final boolean expected;
+
+    private Equal(ExpressionNode left, ExpressionNode right, boolean expected) {
+      this.left = left;
+      this.right = right;
+      this.expected = expected;
+    }
+
+    @Override
+    boolean decide(Value[] frame) {
+      return ValueOrder.equal(left.value(frame), right.value(frame)) == expected;
+    }
+  }
+
+  /** The node for {@code left + gap <= right}. */
+  static final class AtMost extends ExpressionNode.Condition {
+    private final ExpressionNode left;
+    private final long gap;
+    private final ExpressionNode right;
+
+    AtMost(ExpressionNode left, long gap, ExpressionNode right) {
+      this.left = left;
+      this.gap = gap;
+      this.right = right;
+    }
+
+    @Override
+    boolean decide(Value[] frame) {
+      return left.value(frame).asInteger() + gap <= right.value(frame).asInteger();
+    }
+  }
+
+  /** The node for {@code IF}. */
+  static final class IfThenElse extends ExpressionNode {
+    private final ExpressionNode condition;
+    private final ExpressionNode then;
+    private final ExpressionNode otherwise;
+
+    IfThenElse(ExpressionNode condition, ExpressionNode then, ExpressionNode otherwise) {
+      this.condition = condition;
+      this.then = then;
+      this.otherwise = otherwise;
+    }
+
+    @Override
+    Value evaluate(Value[] frame) {
+      return (condition.test(frame) ? then : otherwise).value(frame);
+    }
+
+    boolean decide(Value[] frame) {
+      return (condition.test(frame) ? then : otherwise).test(frame);
+    }
   }
 }

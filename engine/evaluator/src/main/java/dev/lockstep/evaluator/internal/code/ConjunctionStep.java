@@ -9,6 +9,9 @@ import java.util.List;
 /**
  * A step that runs up to 64 consecutive conjuncts of an action in one loop. The conjuncts are
  * predicates and assignments, so none of them can branch.
+ *
+ * <p>If the action ends with {@code UNCHANGED}, these variables are not assigned at all. The {@link
+ * FinalStep} takes their values from the current state.
  */
 final class ConjunctionStep extends ActionStep {
 
@@ -22,6 +25,9 @@ final class ConjunctionStep extends ActionStep {
   private final ActionStep next;
   private final WarningTracker warnings;
 
+  /** The index of the first of the final conjuncts that only keep distinct variables. */
+  private final int firstKept;
+
   ConjunctionStep(List<Term> conjuncts, ActionStep next, ExpressionCompiler compiler) {
     this.conjuncts = conjuncts;
     this.targets = new int[conjuncts.size()];
@@ -33,6 +39,17 @@ final class ConjunctionStep extends ActionStep {
       targets[i] = conjunct.assigns() ? conjunct.operand(0).slot() : PREDICATE;
       nodes[i] = compiler.compile(conjunct.assigns() ? conjunct.operand(1) : conjunct);
     }
+    this.firstKept = next instanceof FinalStep last ? firstKept(conjuncts, last) : targets.length;
+  }
+
+  private static int firstKept(List<Term> conjuncts, FinalStep last) {
+    int first = conjuncts.size();
+    while (first > 0
+        && last.keeps(conjuncts.get(first - 1))
+        && conjuncts.lastIndexOf(conjuncts.get(first - 1)) == first - 1) {
+      first--;
+    }
+    return first;
   }
 
   static boolean canInclude(Term conjunct) {
@@ -41,16 +58,25 @@ final class ConjunctionStep extends ActionStep {
   }
 
   @Override
+  boolean execute(Value[] frame, int unassigned) {
+    return runFrom(0, frame, unassigned);
+  }
+
+  /** Runs this step, given that the first {@code known} conjuncts of its conjunction hold. */
   @SuppressWarnings("NullAway") // a primed slot is empty until it is assigned
-  boolean run(Value[] frame, int unassigned) {
+  boolean runFrom(int known, Value[] frame, int unassigned) {
     long assigned = 0;
-    int done = 0;
+    int done = Math.min(known, targets.length);
     for (; done < targets.length; done++) {
       int target = targets[done];
       if (target == PREDICATE) {
         if (!nodes[done].test(frame)) {
           break;
         }
+      } else if (done == firstKept && areKeptUnassigned(frame)) {
+        ((FinalStep) next)
+            .runKeeping(frame, unassigned - Long.bitCount(assigned) - (targets.length - done));
+        break;
       } else if (frame[target] == null) {
         frame[target] = nodes[done].value(frame);
         assigned |= 1L << done;
@@ -63,6 +89,16 @@ final class ConjunctionStep extends ActionStep {
       frame[targets[Long.numberOfTrailingZeros(assigned)]] = null;
     }
     return stops;
+  }
+
+  private boolean areKeptUnassigned(Value[] frame) {
+    for (int i = firstKept; i < targets.length; i++) {
+      if (frame[targets[i]] != null) {
+        return false;
+      }
+    }
+    // An initial predicate has no current state.
+    return frame[0] != null;
   }
 
   private boolean matchesAssignedValue(int index, Value[] frame) {

@@ -6,6 +6,7 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Evaluates terms on behalf of one thread. This class is not thread-safe. Evaluators share only
@@ -47,7 +48,6 @@ public final class Evaluator {
 
   /** Sets the current state, and clears the next state. */
   public void setState(Value[] values, int offset) {
-    compiler.paused.countState();
     if (++frameUses > MIN_FRAME_USES + frame.length) {
       frameUses = 0;
       frame = Sets.copy(frame, frame.length);
@@ -92,6 +92,11 @@ public final class Evaluator {
   public CompiledFormula formula(Term term) {
     growFrame();
     return new CompiledFormula(this, compiler.compile(term));
+  }
+
+  public CompiledConjuncts conjuncts(List<Term> predicates) {
+    growFrame();
+    return new CompiledConjuncts(predicates, variables, this, compiler);
   }
 
   public CompiledRelation relation(Term action) {

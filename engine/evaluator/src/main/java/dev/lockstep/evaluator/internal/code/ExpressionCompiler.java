@@ -9,8 +9,10 @@ import dev.lockstep.evaluator.internal.term.TermFactory;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.evaluator.internal.value.ValueInterner;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,16 +33,19 @@ final class ExpressionCompiler {
    */
   private static final int EXPENSIVE_COST = 20;
 
+  /** The number of operands after which a disjunction absorbs no further disjunctions. */
+  private static final int MAX_FLATTENED = 64;
+
   final WarningTracker warnings = new WarningTracker();
   final ActionTracker actions = new ActionTracker();
   final FreeSlots freeSlots = new FreeSlots();
   final SelectionFinder selections;
-  private final MemoInputFinder inputs = new MemoInputFinder(this);
+  final MemoInputFinder inputs = new MemoInputFinder(this);
   private final StrictOperations primitives;
   private final int variables;
   final MemoBudget budget;
   final ValueInterner interner;
-  final PausedMemos paused = new PausedMemos();
+  final WorkMeter meter = new WorkMeter();
   final OptimizationThresholds thresholds = new OptimizationThresholds();
 
   private final IdentityHashMap<Term, ExpressionNode> plainNodes = new IdentityHashMap<>();
@@ -59,7 +64,10 @@ final class ExpressionCompiler {
   /** Returns the node for a term, wrapped in a memo if the term is pure and expensive enough. */
   ExpressionNode compile(Term term) {
     int[] slots = freeSlots.of(term);
-    if (term.op() == Op.GUARD || term.cost() < MIN_MEMO_COST + slots.length || term.isImpure()) {
+    if (term.op() == Op.GUARD
+        || term.cost() < MIN_MEMO_COST + slots.length
+        || term.isImpure()
+        || MemoInputFinder.isPath(term)) {
       return compileWithoutMemo(term);
     }
     ExpressionNode memo = memos.get(term);
@@ -68,10 +76,6 @@ final class ExpressionCompiler {
       memos.put(term, memo);
     }
     return memo;
-  }
-
-  ExpressionNode memoize(ExpressionNode node, int slot, int cost) {
-    return new Memo(node, new int[] {slot}, cost, null, this);
   }
 
   /**
@@ -157,6 +161,9 @@ final class ExpressionCompiler {
     return switch (op) {
       case FAIL -> OperationNodes.fail((EvaluationException) term.detail());
       case INFINITE_SET -> OperationNodes.fail(StrictOperations.infiniteSet());
+      case AND, ACTION_AND -> compileJunction(term, false);
+      case OR, ACTION_OR -> compileJunction(term, true);
+      case APPLY -> compilePath(term);
       case GUARD, MARK -> compile(term.operand(0));
       case PICK -> compile(term.body());
       case COMPOSED, ACTION_COMPOSED -> CompositionStep.predicate(term, this);
@@ -169,37 +176,69 @@ final class ExpressionCompiler {
     };
   }
 
+  /** Compiles a function application, together with the applications that yield its function. */
+  private ExpressionNode compilePath(Term term) {
+    Term inner = term;
+    PathKey keys = null;
+    while (true) {
+      keys = new PathKey(inner.operand(1), compileOperand(inner.operand(1), inner), keys);
+      Term function = inner.operand(0);
+      if (function.op() != Op.APPLY || !MemoInputFinder.isPath(function)) {
+        return new PathNode(compileOperand(function, inner), keys);
+      }
+      inner = function;
+    }
+  }
+
+  private ExpressionNode compileJunction(Term term, boolean deciding) {
+    List<Term> terms = new ArrayList<>();
+    List<ExpressionNode> nodes = new ArrayList<>();
+    addOperands(term, terms, nodes);
+    return new JunctionNode(
+        terms.toArray(new Term[0]), nodes.toArray(new ExpressionNode[0]), deciding, this);
+  }
+
+  /**
+   * Adds the operands of a conjunction or a disjunction. An operand with the same operation is
+   * replaced by its own operands if it comes from an infix operator, which nests in its first
+   * operand, or if it is a disjunction.
+   */
+  private void addOperands(Term junction, List<Term> terms, List<ExpressionNode> nodes) {
+    for (int i = 0; i < junction.operands().length; i++) {
+      Term operand = junction.operand(i);
+      if (operand.op() == junction.op()
+          && (i == 0 || (operand.op() == Op.OR && terms.size() < MAX_FLATTENED))) {
+        addOperands(operand, terms, nodes);
+      } else {
+        terms.add(operand);
+        nodes.add(compileOperand(operand, junction));
+      }
+    }
+  }
+
   private ExpressionNode compileOperation(Term term) {
     ExpressionNode[] operands = new ExpressionNode[term.operands().length];
     for (int i = 0; i < operands.length; i++) {
       operands[i] = compileOperand(term.operand(i), term);
     }
     return switch (term.op()) {
-      case AND, ACTION_AND -> ConditionNodes.junction(operands, false);
-      case OR, ACTION_OR -> ConditionNodes.junction(operands, true);
       case NOT -> ConditionNodes.not(operands[0]);
-      case IF, ACTION_IF -> ConditionNodes.ifThenElse(operands[0], operands[1], operands[2]);
+      case IF, ACTION_IF -> new ConditionNodes.IfThenElse(operands[0], operands[1], operands[2]);
       case EQUAL, ASSIGN, KEEP -> ConditionNodes.equal(operands[0], operands[1]);
       case PAIRS_EQUAL -> ConditionNodes.pairsEqual(operands);
-      case LESS -> ConditionNodes.atMost(operands[0], 1, operands[1]);
-      case AT_MOST -> ConditionNodes.atMost(operands[0], 0, operands[1]);
-      case IN -> ConditionNodes.member(operands[0], selections.items(term));
-      case APPLY -> {
-        Value key = term.operand(1).constant();
-        yield key == null
-            ? OperationNodes.apply(operands[0], operands[1])
-            : OperationNodes.field(operands[0], key);
-      }
+      case LESS -> new ConditionNodes.AtMost(operands[0], 1, operands[1]);
+      case AT_MOST -> new ConditionNodes.AtMost(operands[0], 0, operands[1]);
+      case IN -> new MemberNode(term, operands[0], this);
       case SET_OF -> OperationNodes.setOf(operands);
-      case FUNCTION_OF -> OperationNodes.functionOf((Value) term.detail(), operands);
+      case FUNCTION_OF -> new OperationNodes.FunctionOf((Value) term.detail(), operands);
       case FOREIGN -> OperationNodes.foreign((ForeignOperator) term.detail(), operands);
       case CALL, ACTION_CALL ->
           BinderNodes.call(this, (RecursiveDefinition) term.detail(), operands);
       case ONCE -> new OnceNode(term.slot(), variables, operands[0]);
-      case LET -> BinderNodes.let(term.slot(), operands[0], operands[1]);
+      case LET -> new BinderNodes.Let(term.slot(), operands[0], operands[1]);
       case ARGUMENT -> BinderNodes.argument(term.slot(), operands[0], operands[1]);
-      case EXCEPT -> BinderNodes.except(term.slot(), operands, interner, warnings);
-      default -> OperationNodes.strict(primitives, term.op(), operands);
+      case EXCEPT -> new ExceptNode(term, operands, this);
+      default -> new OperationNodes.Strict(primitives, term.op(), operands);
     };
   }
 
@@ -209,8 +248,15 @@ final class ExpressionCompiler {
     boolean isChecked = items.op() == Op.AS_SET;
     ExpressionNode collection = selections.items(term);
     boolean isSet = isChecked || items.isLazy() || op == Op.FUNCTION;
+    ItemSource generator = generator(items);
     LoopNodes loop =
-        new LoopNodes(term.slot(), collection, generator(items), isSet, compile(term.body()));
+        new LoopNodes(term.slot(), collection, generator, isSet, compile(term.body()), meter);
+    if (op == Op.FOR_ALL
+        && generator == null
+        && !term.isImpure()
+        && FreeSlots.without(freeSlots.of(term.body()), term.slot()).length == 0) {
+      return loop.forAllNew();
+    }
     return switch (op) {
       case FOR_ALL, ACTION_FOR_ALL -> loop.quantifier(false);
       case EXISTS, ACTION_EXISTS -> loop.quantifier(true);

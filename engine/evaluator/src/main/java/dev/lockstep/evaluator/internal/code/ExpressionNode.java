@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * and bound names. An evaluation that returns normally leaves the frame as it found it. If an
  * evaluation throws an exception, the frame is guaranteed to be unchanged only if {@link
  * dev.lockstep.evaluator.internal.term.Term#hasCall} is false for this node's term.
+ *
+ * <p>{@link #value} and {@link #test} recognize the most frequent classes of nodes, and call them
+ * directly. A virtual call with many targets is an indirect branch. Many processors mispredict such
+ * a branch nearly every time, which costs more than most nodes do.
  */
 abstract class ExpressionNode {
 
@@ -16,12 +20,6 @@ abstract class ExpressionNode {
   // next let {@link #value} read them without a virtual call.
   private final int slot;
   private final @Nullable Value constant;
-
-  /**
-   * The node that actually evaluates, normally this one. A paused memo delegates to the node that
-   * it wraps, and so costs no extra call.
-   */
-  private ExpressionNode delegate = this;
 
   ExpressionNode() {
     this(-1, null);
@@ -34,22 +32,68 @@ abstract class ExpressionNode {
 
   final Value value(Value[] frame) {
     Value known = slot >= 0 ? frame[slot] : constant;
-    return known != null ? known : delegate.evaluate(frame);
+    return known != null ? known : dispatch(frame);
+  }
+
+  private Value dispatch(Value[] frame) {
+    ExpressionNode node = this;
+    if (node instanceof Memo memo) {
+      if (memo.isDue()) {
+        return memo.lookUp(frame);
+      }
+      node = memo.node;
+    }
+    if (node instanceof PathNode path) {
+      return path.evaluate(frame);
+    } else if (node instanceof OperationNodes.Strict strict) {
+      return strict.evaluate(frame);
+    } else if (node instanceof ExceptNode except) {
+      return except.evaluate(frame);
+    } else if (node instanceof ConditionNodes.IfThenElse choice) {
+      return choice.evaluate(frame);
+    } else if (node instanceof OperationNodes.FunctionOf function) {
+      return function.evaluate(frame);
+    } else if (node instanceof BinderNodes.Let let) {
+      return let.evaluate(frame);
+    } else if (node instanceof SelectionFinder.Selected selected) {
+      return selected.evaluate(frame);
+    }
+    return node.evaluate(frame);
   }
 
   final boolean test(Value[] frame) {
-    return delegate.decide(frame);
+    return constant != null ? constant.asBoolean() : dispatchTest(frame);
   }
 
-  final void delegateTo(ExpressionNode other) {
-    delegate = other;
+  private boolean dispatchTest(Value[] frame) {
+    ExpressionNode node = this;
+    if (node instanceof Memo memo) {
+      if (memo.isDue()) {
+        return memo.lookUp(frame).asBoolean();
+      }
+      node = memo.node;
+    }
+    if (node instanceof ConditionNodes.Equal equal) {
+      return equal.decide(frame);
+    } else if (node instanceof JunctionNode junction) {
+      return junction.decide(frame);
+    } else if (node instanceof ConditionNodes.AtMost atMost) {
+      return atMost.decide(frame);
+    } else if (node instanceof ConditionNodes.Not not) {
+      return not.decide(frame);
+    } else if (node instanceof ConditionNodes.IfThenElse choice) {
+      return choice.decide(frame);
+    } else if (node instanceof MemberNode member) {
+      return member.decide(frame);
+    } else if (node instanceof LoopNodes.Quantifier quantifier) {
+      return quantifier.decide(frame);
+    } else if (node instanceof BinderNodes.Let let) {
+      return let.decide(frame);
+    }
+    return node instanceof Condition other ? other.decide(frame) : node.value(frame).asBoolean();
   }
 
   abstract Value evaluate(Value[] frame);
-
-  boolean decide(Value[] frame) {
-    return value(frame).asBoolean();
-  }
 
   static Value[] values(ExpressionNode[] nodes, Value[] frame) {
     Value[] values = new Value[nodes.length];
@@ -78,7 +122,6 @@ abstract class ExpressionNode {
       return Value.of(decide(frame));
     }
 
-    @Override
     abstract boolean decide(Value[] frame);
   }
 }

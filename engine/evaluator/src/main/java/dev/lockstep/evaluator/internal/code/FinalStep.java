@@ -1,5 +1,7 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
+import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ final class FinalStep extends ActionStep {
   }
 
   @Override
-  boolean run(Value[] frame, int unassigned) {
+  boolean execute(Value[] frame, int unassigned) {
     if (collected != null) {
       Value[] state = new Value[variables];
       Arrays.setAll(state, i -> frame[variables + i] != null ? frame[variables + i] : frame[i]);
@@ -41,6 +43,25 @@ final class FinalStep extends ActionStep {
       Objects.requireNonNull(sink).accept(frame, variables);
     }
     return false;
+  }
+
+  /** Returns whether a conjunct says that a variable of the state keeps its value. */
+  boolean keeps(Term conjunct) {
+    return conjunct.op() == Op.KEEP
+        && conjunct.operand(1).op() == Op.SLOT
+        && conjunct.operand(1).slot() < variables
+        && conjunct.operand(0).slot() == conjunct.operand(1).slot() + variables;
+  }
+
+  /**
+   * Runs this step for a successor in which the variables with empty primed slots are unchanged.
+   */
+  void runKeeping(Value[] frame, int unassigned) {
+    if (collected != null || unassigned > 0) {
+      execute(frame, unassigned);
+    } else {
+      Objects.requireNonNull(sink).acceptChanges(frame, variables);
+    }
   }
 
   /**

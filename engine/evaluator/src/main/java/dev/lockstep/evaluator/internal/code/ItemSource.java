@@ -31,6 +31,7 @@ final class ItemSource {
   private final boolean isConstant;
   private final int maxListed;
   private final boolean hasFilter;
+  private final WorkMeter meter;
 
   /** The node that lists the whole collection. */
   private final ExpressionNode whole;
@@ -48,6 +49,7 @@ final class ItemSource {
 
   ItemSource(Term term, ExpressionCompiler compiler) {
     this.term = term;
+    this.meter = compiler.meter;
     this.isGenerated = generates(term);
     this.isConstant = compiler.freeSlots.of(term).length == 0 && !term.isImpure();
     // Listing evaluates the operands a second time.
@@ -169,7 +171,9 @@ final class ItemSource {
    * meets every error in a filter that TLC meets.
    */
   Cursor cursor(Value[] frame) {
-    Cursor cursor = open(frame, isGeneratedSet(term)).cursor();
+    LazyItems items = open(frame, isGeneratedSet(term));
+    meter.work += WorkMeter.ITERATION * (long) Math.min(items.size(), MAX_LISTED_CONSTANT);
+    Cursor cursor = items.cursor();
     if (!hasFilter) {
       return cursor;
     }

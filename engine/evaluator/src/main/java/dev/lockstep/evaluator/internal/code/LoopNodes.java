@@ -19,6 +19,7 @@ final class LoopNodes {
   private final @Nullable ItemSource generator;
   private final boolean isSet;
   private final ExpressionNode body;
+  private final WorkMeter meter;
 
   /**
    * Creates a factory for one loop. If {@code isSet} is true, the loop fails unless the collection
@@ -31,7 +32,9 @@ final class LoopNodes {
       ExpressionNode collection,
       @Nullable ItemSource generator,
       boolean isSet,
-      ExpressionNode body) {
+      ExpressionNode body,
+      WorkMeter meter) {
+    this.meter = meter;
     this.generator = generator;
     this.slot = slot;
     this.collection = collection;
@@ -41,6 +44,7 @@ final class LoopNodes {
 
   private Value[] items(Value value) {
     EvaluationException.throwIfInterrupted();
+    meter.work += (long) WorkMeter.ITERATION * value.items().length;
     return isSet ? value.elements() : value.items();
   }
 
@@ -92,10 +96,55 @@ final class LoopNodes {
    * Returns the node for {@code \E} if {@code deciding} is true, and for {@code \A} if it is false.
    */
   ExpressionNode quantifier(boolean deciding) {
+    return new Quantifier(deciding);
+  }
+
+  /** The node for {@code \A} or {@code \E}. */
+  final class Quantifier extends ExpressionNode.Condition {
+    private final boolean deciding;
+
+    private Quantifier(boolean deciding) {
+      this.deciding = deciding;
+    }
+
+    @Override
+    boolean decide(Value[] frame) {
+      return (findFirst(frame, deciding) != null) == deciding;
+    }
+  }
+
+  /**
+   * Returns the node for {@code \A}, if the body is pure and reads only the loop variable. The node
+   * skips the items that the last collection which passed had too. In a type invariant, this leaves
+   * the few items that differ between two states.
+   */
+  ExpressionNode forAllNew() {
     return new ExpressionNode.Condition() {
+      private Value[] passed = {};
+
       @Override
       boolean decide(Value[] frame) {
-        return (findFirst(frame, deciding) != null) == deciding;
+        EvaluationException.throwIfInterrupted();
+        Value all = collection.value(frame);
+        Value[] items = isSet ? all.elements() : all.items();
+        Value[] known = passed;
+        for (int i = 0, j = 0; i < items.length; i++) {
+          if (j < known.length && known[j] == items[i]) {
+            j++;
+          } else if (j + 1 < known.length && known[j + 1] == items[i]) {
+            j += 2;
+          } else {
+            meter.work += WorkMeter.ITERATION;
+            if (!BinderNodes.testWith(frame, slot, items[i], body)) {
+              return false;
+            }
+            // The item has either replaced the known one, or was inserted before it.
+            j += j < known.length && i + 1 < items.length && known[j] == items[i + 1] ? 0 : 1;
+          }
+        }
+        meter.work += items.length / 2;
+        passed = items;
+        return true;
       }
     };
   }

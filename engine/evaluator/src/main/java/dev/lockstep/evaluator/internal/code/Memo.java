@@ -13,48 +13,55 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The cache is a direct-mapped table, so a new entry replaces the entry that has the same index.
  * The memo reviews the size of the table after every n misses, where n is the number of entries in
- * the table. The table grows while misses are frequent, and shrinks if it is larger than the memory
- * budget allows. If the memo saves less time than it costs, it is paused for a while.
+ * the table. The table grows while misses are frequent, but only as far as the {@link WorkMeter
+ * measured} work of a miss justifies. It shrinks if it is larger than the memory budget allows. If
+ * the memo saves less work than it costs, it is paused for a while.
  */
 final class Memo extends ExpressionNode {
-
   private static final int MAX_SIZE = 1 << 14;
 
   /**
-   * The maximum number of entries for each unit of the node's cost. A large table does not fit in
-   * the processor's caches, so a lookup would be slower than evaluating a cheap node.
+   * The size of a table whose entries stay in the processor's caches. A lookup in a larger table
+   * often waits for main memory, which takes longer than evaluating a cheap node.
    */
-  private static final int ENTRIES_PER_COST = 256;
+  private static final int CACHED_SIZE = 256;
+
+  /** The work of a miss that justifies a table larger than {@link #CACHED_SIZE}. */
+  private static final int MIN_WORK_OF_LARGE_TABLE = 32;
 
   private static final int GROWTH = 4;
+  private static final int MIN_MISSES_TO_REVIEW = 4;
   private static final int ENTRY_BYTES = 12;
 
-  /** The cost of a lookup in a large table, in the units of {@link Term#cost}. */
-  private static final int LOOKUP_COST = 6;
+  /** The work of a lookup, apart from reading its key. */
+  private static final int LOOKUP_WORK = 2;
 
-  private static final int MAX_CACHED_SIZE = 1024;
+  private static final int LARGE_LOOKUP_WORK = 12;
+  private static final int STORE_WORK = 4;
 
-  /**
-   * The maximum cost that a hit is assumed to save. A hit seldom saves more, because the node's
-   * operands have memos too.
-   */
-  private static final int MAX_SAVING = 40;
+  /** The maximum work of a node itself. Its expensive operands have memos, which count theirs. */
+  private static final int MAX_OWN_WORK = 10;
+
+  /** The maximum work of a node with a call. The meter does not see into a foreign operator. */
+  private static final int MAX_OWN_WORK_WITH_CALL = 200;
 
   /** The number of hits for each miss at which the table stops growing. */
   private static final int TARGET_HITS_PER_MISS = 32;
 
   /**
-   * The length of the first pause of a memo that keeps its last value, in misses for each entry of
-   * the table. Each later pause is four times as long.
+   * The length of the first pause, in evaluations for each entry of the table. Each later pause is
+   * four times as long. A pause is thus never much longer than the evaluations before it, even if
+   * nested definitions that are each used twice take exponential time without their memos.
    */
-  private static final long FIRST_PAUSE_FACTOR = 32;
+  private static final long PAUSE_PER_ENTRY = 32;
 
   private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
   private static final Value[] NO_VALUES = {};
 
-  private final ExpressionNode node;
+  final ExpressionNode node;
   private final int[] slots;
-  private final int cost;
+  private final int ownWork;
+  private final WorkMeter meter;
   private final ExpressionCompiler compiler;
 
   /**
@@ -62,12 +69,6 @@ final class Memo extends ExpressionNode {
    * array of values is needed.
    */
   private final boolean isBoolean;
-
-  /**
-   * Whether the memo still caches its last value while it is paused. Otherwise, nested {@code LET}
-   * definitions that are each used twice would take exponential time.
-   */
-  private final boolean keepsLast;
 
   /** The node's term, or null once the memo has looked for a finer key. */
   private @Nullable Term unrefinedTerm;
@@ -78,10 +79,14 @@ final class Memo extends ExpressionNode {
 
   private long hits;
   private long misses;
+  private long missedWork;
   private long missesToReview = 1;
   private long storedBytes;
   private long grantedBytes = Long.MAX_VALUE;
   private int pauses;
+
+  /** The number of further evaluations that bypass this memo. */
+  private long bypasses;
 
   /** Creates a memo for a node. {@code term} is null if the node was not compiled from a term. */
   Memo(
@@ -92,11 +97,12 @@ final class Memo extends ExpressionNode {
       ExpressionCompiler compiler) {
     this.node = node;
     this.slots = slots;
-    this.cost = cost;
+    this.ownWork =
+        Math.min(cost, term != null && term.hasCall() ? MAX_OWN_WORK_WITH_CALL : MAX_OWN_WORK);
+    this.meter = compiler.meter;
     this.compiler = compiler;
     this.unrefinedTerm = term;
     this.isBoolean = term != null && term.isBoolean();
-    this.keepsLast = term != null && cost > MAX_SAVING && (term.isShared() || term.hasCall());
     this.values = isBoolean ? NO_VALUES : new Value[1];
   }
 
@@ -132,25 +138,40 @@ final class Memo extends ExpressionNode {
     return (int) (key >>> 32) & (table.length - 1);
   }
 
+  /** Counts an evaluation, and returns whether it should use the cache. */
+  boolean isDue() {
+    if (bypasses == 0) {
+      return true;
+    }
+    bypasses--;
+    meter.work += ownWork;
+    return false;
+  }
+
   @Override
   Value evaluate(Value[] frame) {
+    return isDue() ? lookUp(frame) : node.value(frame);
+  }
+
+  Value lookUp(Value[] frame) {
 
     long key = key(frame) & ~1L;
     int bucket = bucketOf(key, keys);
     long entry = keys[bucket];
     if ((entry & ~1L) != key) {
-      return store(key, compiler.interner.intern(node.evaluate(frame)));
+      return miss(key, frame);
     }
     hits++;
+    meter.work += LOOKUP_WORK + slots.length;
     return isBoolean ? Value.of(entry != key) : values[bucket];
   }
 
-  @Override
-  boolean decide(Value[] frame) {
-    return evaluate(frame).asBoolean();
-  }
-
-  private Value store(long key, Value value) {
+  private Value miss(long key, Value[] frame) {
+    long before = meter.work;
+    Value value =
+        isBoolean ? Value.of(node.test(frame)) : compiler.interner.intern(node.value(frame));
+    meter.work += ownWork + value.items().length / 2;
+    missedWork += meter.work - before;
     storedBytes += isBoolean ? 0 : 4L * value.weight();
     if (++misses > missesToReview || storedBytes > grantedBytes) {
       review();
@@ -167,26 +188,32 @@ final class Memo extends ExpressionNode {
 
   private void review() {
     int size = keys.length;
-    int maxSize = Math.min(MAX_SIZE, ENTRIES_PER_COST * cost);
-    int wanted = hits < TARGET_HITS_PER_MISS * misses ? Math.min(GROWTH * size, maxSize) : size;
-    boolean isRefined = wanted > compiler.thresholds.maxCoarseSize() && refine();
+    long work = missedWork / misses;
+    int maxSize = work < MIN_WORK_OF_LARGE_TABLE ? CACHED_SIZE : MAX_SIZE;
+    int wanted = size == 1 || hits < TARGET_HITS_PER_MISS * misses ? GROWTH * size : size;
+    boolean isRefined = wanted > Math.min(maxSize, compiler.thresholds.maxCoarseSize()) && refine();
     long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
-    long granted = compiler.budget.exchange(size > 1 ? grantedBytes : 0, wanted * entryBytes);
-    int next = Integer.highestOneBit((int) (granted / entryBytes));
-    long lookupCost =
-        (size > MAX_CACHED_SIZE ? LOOKUP_COST : 2)
+    long granted =
+        compiler.budget.exchange(
+            size > 1 ? grantedBytes : 0, Math.min(wanted, maxSize) * entryBytes);
+    int next = Math.max(1, Integer.highestOneBit((int) (granted / entryBytes)));
+    long lookupWork =
+        (size > CACHED_SIZE ? LARGE_LOOKUP_WORK : LOOKUP_WORK)
             + (inputs == null ? slots.length : 2L * inputs.length);
-    boolean pays = hits * Math.min(cost, MAX_SAVING) >= (hits + misses) * lookupCost;
-    if (next > 1 && (next > size || isRefined || pays)) {
-      grantedBytes = granted;
-      missesToReview = next;
-      resize(next);
-    } else {
-      compiler.budget.exchange(granted, 0);
-      pause();
+    boolean pays = (double) hits * work >= (hits + misses) * lookupWork + misses * STORE_WORK;
+    if (next == size && !isRefined && !pays) {
+      bypasses = (PAUSE_PER_ENTRY * Math.max(size, CACHED_SIZE)) << Math.min(2 * pauses++, 20);
+      next = 1;
     }
+    if (next == 1) {
+      compiler.budget.exchange(granted, 0);
+    }
+    grantedBytes = next == 1 ? Long.MAX_VALUE : granted;
+    missesToReview = Math.max(next, MIN_MISSES_TO_REVIEW);
+    resize(next);
     hits = 0;
     misses = 0;
+    missedWork = 0;
     storedBytes = 0;
   }
 
@@ -197,18 +224,6 @@ final class Memo extends ExpressionNode {
     inputs = compiler.finerKey(unrefinedTerm);
     unrefinedTerm = null;
     return inputs != null;
-  }
-
-  private void pause() {
-    if (keepsLast) {
-      missesToReview = (FIRST_PAUSE_FACTOR * keys.length) << Math.min(2 * pauses++, 20);
-    } else {
-      missesToReview = 1;
-      delegateTo(node);
-      compiler.paused.add(this);
-    }
-    grantedBytes = Long.MAX_VALUE;
-    resize(1);
   }
 
   private void resize(int size) {

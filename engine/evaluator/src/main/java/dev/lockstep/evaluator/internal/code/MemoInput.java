@@ -3,7 +3,6 @@ package dev.lockstep.evaluator.internal.code;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,9 @@ final class MemoInput {
   private final Op op;
   private final int slot;
   private final @Nullable Value constant;
-  private int lastIndex;
+
+  /** The key of a function application, and null for other inputs. */
+  private final @Nullable KeyFinder argument;
 
   MemoInput(
       Term path,
@@ -49,6 +50,7 @@ final class MemoInput {
     this.op = path.op();
     this.slot = whole == null ? path.slot() : -1;
     this.constant = path.constant();
+    this.argument = op == Op.APPLY && selection == null ? new KeyFinder(path.operand(1)) : null;
   }
 
   /** Returns the hash of this input's value, or 0 if the part does not exist. */
@@ -73,21 +75,15 @@ final class MemoInput {
       return value.kind() == Value.FUNCTION ? value.domain() : null;
     }
     Value wanted = key.value(frame);
-    if (wanted == null) {
-      return null;
-    }
-    return (op == Op.APPLY && Functions.hasKeyAt(value, wanted, lastIndex))
-        ? value.items()[lastIndex]
-        : lookUp(value, wanted);
+    return wanted == null ? null : lookUp(value, wanted);
   }
 
   private @Nullable Value lookUp(Value value, Value wanted) {
     try {
-      if (op == Op.IN) {
+      if (argument == null) {
         return Value.of(Sets.contains(value, wanted));
       }
-      int index = value.kind() == Value.FUNCTION ? Functions.indexOf(value, wanted) : -1;
-      lastIndex = Math.max(index, 0);
+      int index = value.kind() == Value.FUNCTION ? argument.indexIn(value, wanted) : -1;
       return index < 0 ? null : value.items()[index];
     } catch (EvaluationException e) {
       return null;

@@ -67,6 +67,12 @@ final class MemoInputFinder {
     return new MemoInput[0];
   }
 
+  /** Returns the input that alone determines the value of a term, or null if there is none. */
+  @Nullable MemoInput onlyInput(Term term) {
+    Set<MemoInput> inputs = of(term);
+    return inputs.size() == 1 ? inputs.iterator().next() : null;
+  }
+
   private MemoInput input(Term path) {
     MemoInput input = known.get(path);
     if (input == null) {

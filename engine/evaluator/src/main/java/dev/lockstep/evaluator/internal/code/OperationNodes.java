@@ -4,77 +4,21 @@ import dev.lockstep.evaluator.internal.term.ForeignOperator;
 import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.StrictOperations;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
-import dev.lockstep.evaluator.internal.value.Functions;
+import dev.lockstep.evaluator.internal.value.Integers;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import org.jspecify.annotations.Nullable;
 
-/** Factory methods for the nodes that evaluate all their operands and compute a value from them. */
+/** The nodes that evaluate all their operands and compute a value from them. */
 final class OperationNodes {
 
   private OperationNodes() {}
-
-  static ExpressionNode strict(StrictOperations primitives, Op op, ExpressionNode[] operands) {
-    ExpressionNode first = operands[0];
-    ExpressionNode last = operands[operands.length - 1];
-    return switch (operands.length) {
-      case 1 ->
-          new ExpressionNode() {
-            @Override
-            Value evaluate(Value[] frame) {
-              return primitives.apply(op, first.value(frame));
-            }
-          };
-      case 2 ->
-          new ExpressionNode() {
-            @Override
-            Value evaluate(Value[] frame) {
-              return primitives.apply(op, first.value(frame), last.value(frame));
-            }
-          };
-      default ->
-          new ExpressionNode() {
-            @Override
-            Value evaluate(Value[] frame) {
-              return primitives.apply(
-                  op, first.value(frame), operands[1].value(frame), last.value(frame));
-            }
-          };
-    };
-  }
 
   static ExpressionNode fail(EvaluationException failure) {
     return new ExpressionNode() {
       @Override
       Value evaluate(Value[] frame) {
         throw failure;
-      }
-    };
-  }
-
-  static ExpressionNode apply(ExpressionNode function, ExpressionNode key) {
-    return new ExpressionNode() {
-      @Override
-      Value evaluate(Value[] frame) {
-        return Functions.apply(function.value(frame), key.value(frame));
-      }
-    };
-  }
-
-  /**
-   * Returns a node that applies a function to a constant key. The node first tries the index at
-   * which it last found the key, which is usually right.
-   */
-  static ExpressionNode field(ExpressionNode function, Value key) {
-    return new ExpressionNode() {
-      private int index;
-
-      @Override
-      Value evaluate(Value[] frame) {
-        Value value = function.value(frame);
-        if (!Functions.hasKeyAt(value, key, index)) {
-          index = Functions.requireIndex(value, key);
-        }
-        return value.items()[index];
       }
     };
   }
@@ -88,15 +32,6 @@ final class OperationNodes {
     };
   }
 
-  static ExpressionNode functionOf(Value domain, ExpressionNode[] fields) {
-    return new ExpressionNode() {
-      @Override
-      Value evaluate(Value[] frame) {
-        return Value.function(domain, values(fields, frame));
-      }
-    };
-  }
-
   static ExpressionNode foreign(ForeignOperator operator, ExpressionNode[] arguments) {
     return new ExpressionNode() {
       @Override
@@ -104,5 +39,69 @@ final class OperationNodes {
         return operator.apply(values(arguments, frame));
       }
     };
+  }
+
+  /** The node that builds a tuple or a record. */
+  static final class FunctionOf extends ExpressionNode {
+    private final Value domain;
+    private final ExpressionNode[] fields;
+    private final long domainHash;
+
+    FunctionOf(Value domain, ExpressionNode[] fields) {
+      this.domain = domain;
+      this.fields = fields;
+      this.domainHash = Value.hashOfDomain(domain);
+    }
+
+    /** Returns the hash of this node's value without building the value. */
+    long hash(Value[] frame) {
+      long hash = domainHash;
+      for (int i = 0; i < fields.length; i++) {
+        hash += fields[i].value(frame).hashAt(i);
+      }
+      return hash;
+    }
+
+    @Override
+    Value evaluate(Value[] frame) {
+      return Value.function(domain, values(fields, frame));
+    }
+  }
+
+  /** The node for an operation that {@link StrictOperations} computes. */
+  static final class Strict extends ExpressionNode {
+    private final StrictOperations primitives;
+    private final Op op;
+    private final ExpressionNode first;
+    private final @Nullable ExpressionNode second;
+    private final @Nullable ExpressionNode third;
+
+    Strict(StrictOperations primitives, Op op, ExpressionNode[] operands) {
+      this.primitives = primitives;
+      this.op = op;
+      this.first = operands[0];
+      this.second = operands.length > 1 ? operands[1] : null;
+      this.third = operands.length > 2 ? operands[2] : null;
+    }
+
+    @Override
+    Value evaluate(Value[] frame) {
+      Value a = first.value(frame);
+      if (second == null) {
+        return op == Op.LENGTH && a.isSequence()
+            ? Value.of(a.items().length)
+            : primitives.apply(op, a);
+      }
+      Value b = second.value(frame);
+      // The switch over all operations is an indirect branch, which these two would not be worth.
+      if (op == Op.PLUS) {
+        return Integers.exact((long) a.asInteger() + b.asInteger());
+      } else if (op == Op.MINUS) {
+        return Integers.exact((long) a.asInteger() - b.asInteger());
+      }
+      return third == null
+          ? primitives.apply(op, a, b)
+          : primitives.apply(op, a, b, third.value(frame));
+    }
   }
 }

@@ -11,9 +11,24 @@ final class OptimizationThresholds {
 
   private final boolean isEager = Boolean.getBoolean(EAGER_PROPERTY);
 
-  /** Returns how many times a {@link SetIndex} is used before it starts to index. */
+  /** Returns how many times a set or a junction is used before it gets an index. */
   int usesBeforeIndex() {
     return isEager ? 0 : 200;
+  }
+
+  /** Returns how many operands a {@link JunctionNode} must pass on average to get an index. */
+  int minIndexedOperands() {
+    return isEager ? 0 : 2;
+  }
+
+  /** Returns how many guards of a {@link JunctionNode} must read an input for it to be indexed. */
+  int minGuardsPerInput() {
+    return isEager ? 1 : 2;
+  }
+
+  /** Returns the largest number of values for which a {@link GuardIndex} stores a result. */
+  int maxGuardedValues() {
+    return isEager ? 4 : 4096;
   }
 
   /** Returns the table size beyond which a {@link Memo} switches to its finer key. */

@@ -55,7 +55,7 @@ final class RecursiveStep extends ActionStep.Branching {
   }
 
   @Override
-  boolean run(Value[] frame, int unassigned) {
+  boolean execute(Value[] frame, int unassigned) {
     if (unassigned == 0) {
       return runAsPredicate(frame, unassigned);
     }
@@ -79,7 +79,7 @@ final class RecursiveStep extends ActionStep.Branching {
 
   private final class Return extends ActionStep {
     @Override
-    boolean run(Value[] frame, int unassigned) {
+    boolean execute(Value[] frame, int unassigned) {
       return runWith(callerValues, next, frame, unassigned);
     }
   }

@@ -55,15 +55,23 @@ final class SelectionFinder {
   ExpressionNode items(Term loop) {
     ExpressionNode whole = compiler.compile(collection(loop));
     SetIndex.Selection selection = of(loop);
-    if (selection == null) {
-      return whole;
+    return selection == null ? whole : new Selected(whole, selection);
+  }
+
+  /** The node that yields the selected elements of a set. */
+  static final class Selected extends ExpressionNode {
+    private final ExpressionNode whole;
+    private final SetIndex.Selection selection;
+
+    private Selected(ExpressionNode whole, SetIndex.Selection selection) {
+      this.whole = whole;
+      this.selection = selection;
     }
-    return new ExpressionNode() {
-      @Override
-      Value evaluate(Value[] frame) {
-        return selection.of(whole.value(frame), frame);
-      }
-    };
+
+    @Override
+    Value evaluate(Value[] frame) {
+      return selection.of(whole.value(frame), frame);
+    }
   }
 
   SetIndex.@Nullable Selection of(Term loop) {
@@ -189,7 +197,7 @@ final class SelectionFinder {
     key.add(parts);
     return tests.isEmpty()
         ? null
-        : ConditionNodes.junction(tests.toArray(new ExpressionNode[0]), !oneDecides);
+        : new JunctionNode(tests.toArray(new ExpressionNode[0]), !oneDecides);
   }
 
   private boolean isLocal(Term term, int slot) {

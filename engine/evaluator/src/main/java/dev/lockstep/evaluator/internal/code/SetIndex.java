@@ -34,6 +34,10 @@ final class SetIndex {
   private long[] selectionHashes = {};
   private Value[] scratch = {};
   private long indexedHash;
+
+  /** The elements that {@link #selectionHashes} account for, or null if the hashes are invalid. */
+  private Value @Nullable [] indexedElements;
+
   private long usesToSkip;
   private long lookups;
   private int misses;
@@ -63,20 +67,56 @@ final class SetIndex {
     }
     if (selectionHashes.length < selections.size() || scratch.length < frameSize) {
       selectionHashes = new long[selections.size()];
+      indexedElements = null;
       scratch = new Value[frameSize];
       elementHashes = new long[TABLE_SIZE];
       wantedBy = new int[TABLE_SIZE][];
     }
+    Value[] before = indexedElements;
     indexedHash = 0;
-    Arrays.fill(selectionHashes, Value.EMPTY_SET.hash());
-    for (Value element : set.items()) {
-      long share = element.hashAsElement();
-      for (int selection : wantedBy(element)) {
-        selectionHashes[selection] += share;
+    indexedElements = null;
+    if (before == null) {
+      Arrays.fill(selectionHashes, Value.EMPTY_SET.hash());
+    }
+    update(before == null ? Value.EMPTY_SET.items() : before, set.items());
+    indexedHash = set.hash();
+    indexedElements = set.items();
+    return true;
+  }
+
+  /**
+   * Updates the hashes by the differences between two sets. Consecutive sets usually differ in few
+   * elements. An element that is not matched is removed and added again, which does no harm.
+   */
+  private void update(Value[] before, Value[] after) {
+    int i = 0;
+    int j = 0;
+    while (i < before.length && j < after.length) {
+      if (before[i] == after[j]) {
+        i++;
+        j++;
+      } else if (j + 1 < after.length && before[i] == after[j + 1]) {
+        count(after[j++], 1);
+      } else if (i + 1 < before.length && before[i + 1] == after[j]) {
+        count(before[i++], -1);
+      } else {
+        count(before[i++], -1);
+        count(after[j++], 1);
       }
     }
-    indexedHash = set.hash();
-    return true;
+    while (i < before.length) {
+      count(before[i++], -1);
+    }
+    while (j < after.length) {
+      count(after[j++], 1);
+    }
+  }
+
+  private void count(Value element, int sign) {
+    long share = sign * element.hashAsElement();
+    for (int selection : wantedBy(element)) {
+      selectionHashes[selection] += share;
+    }
   }
 
   private int[] wantedBy(Value element) {

@@ -22,7 +22,7 @@ final class UniversalStep extends ActionStep.Branching {
     ActionStep again =
         new ActionStep() {
           @Override
-          boolean run(Value[] frame, int unassigned) {
+          boolean execute(Value[] frame, int unassigned) {
             return runFrom(items, round + 1, frame, unassigned);
           }
         };
@@ -30,7 +30,7 @@ final class UniversalStep extends ActionStep.Branching {
   }
 
   @Override
-  boolean run(Value[] frame, int unassigned) {
+  boolean execute(Value[] frame, int unassigned) {
     return unassigned == 0
         ? runAsPredicate(frame, unassigned)
         : runFrom(collection.value(frame).items(), 0, frame, unassigned);

@@ -35,6 +35,7 @@ final class CompiledModel {
   private final int variables;
   private final CompiledFormula[] actionConstraints;
   private final CompiledFormula[] impliedActions;
+  private final boolean hasPureImpliedActions;
   private final @Nullable ReducedFingerprinter reduction;
   private long baseFingerprint;
 
@@ -58,6 +59,11 @@ final class CompiledModel {
     stateConstraints = new CompiledPredicates(split.stateConstraints(), evaluator);
     actionConstraints = compile(model.actionConstraints(), evaluator);
     impliedActions = compile(model.impliedActions(), evaluator);
+    boolean arePure = true;
+    for (Term action : model.impliedActions()) {
+      arePure &= !action.isImpure();
+    }
+    hasPureImpliedActions = arePure;
     reduction =
         model.view() == null && model.permutations().isEmpty()
             ? null
@@ -119,17 +125,22 @@ final class CompiledModel {
    * CompiledPredicates#NONE}. The base state must satisfy all the predicates.
    */
   int firstViolated(CompiledPredicates predicates, int index) {
-    return firstViolated(predicates, index, batch.changes(index), 0);
+    position.successor = index;
+    try {
+      return predicates.firstViolated(batch, index);
+    } finally {
+      position.successor = SearchPosition.NO_SUCCESSOR;
+    }
   }
 
   /**
-   * Returns the first violated predicate whose index is at least {@code from}. Only the conjuncts
-   * that read one of the {@code changes} are evaluated.
+   * Returns the first violated predicate whose index is at least {@code from}. The base state need
+   * not satisfy the predicates.
    */
-  int firstViolated(CompiledPredicates predicates, int index, long changes, int from) {
+  int firstViolatedFrom(CompiledPredicates predicates, int index, int from) {
     position.successor = index;
     try {
-      return predicates.firstViolated(batch.values(), batch.offset(index), changes, from);
+      return predicates.firstViolatedFrom(batch.values(), batch.offset(index), from);
     } finally {
       position.successor = SearchPosition.NO_SUCCESSOR;
     }
@@ -175,6 +186,14 @@ final class CompiledModel {
    */
   int violatedImpliedAction(int index) {
     return firstViolatedByStep(impliedActions, index);
+  }
+
+  /**
+   * Returns whether the implied actions have the same values for the step to a state as for the
+   * step to an earlier state of the batch.
+   */
+  boolean repeatsStep(int index) {
+    return hasPureImpliedActions && batch.isDuplicate(index);
   }
 
   private int firstViolatedByStep(CompiledFormula[] actions, int index) {

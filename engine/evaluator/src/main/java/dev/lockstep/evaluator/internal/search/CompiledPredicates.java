@@ -1,9 +1,10 @@
 package dev.lockstep.evaluator.internal.search;
 
-import dev.lockstep.evaluator.internal.code.CompiledFormula;
+import dev.lockstep.evaluator.internal.code.CompiledConjuncts;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,24 +17,27 @@ final class CompiledPredicates {
   /** An index that means that no predicate is violated. */
   static final int NONE = -1;
 
-  private record Part(int index, long reads, boolean isImpure, CompiledFormula formula) {}
+  private record Part(int index, long reads, boolean isImpure) {}
 
   private final Evaluator evaluator;
   private final Part[] parts;
+  private final CompiledConjuncts formulas;
   private long reads;
   private boolean isImpure;
 
   CompiledPredicates(List<SplitModel.Conjunct> conjuncts, Evaluator evaluator) {
     this.evaluator = evaluator;
     this.parts = new Part[conjuncts.size()];
+    List<Term> terms = new ArrayList<>();
     for (int i = 0; i < parts.length; i++) {
       SplitModel.Conjunct conjunct = conjuncts.get(i);
       Term term = conjunct.term();
-      parts[i] =
-          new Part(conjunct.index(), conjunct.reads(), term.isImpure(), evaluator.formula(term));
+      parts[i] = new Part(conjunct.index(), conjunct.reads(), term.isImpure());
+      terms.add(term);
       isImpure |= term.isImpure();
       reads |= conjunct.reads();
     }
+    this.formulas = evaluator.conjuncts(terms);
   }
 
   /**
@@ -54,17 +58,38 @@ final class CompiledPredicates {
    * same meaning as in {@link #dependsOn}.
    */
   int firstViolated(Value[] values, int offset, long changes) {
-    return firstViolated(values, offset, changes, 0);
+    formulas.begin(/* skipsPredicates= */ false);
+    return evaluate(values, offset, changes, 0);
   }
 
   /** Returns the first violated predicate whose index is at least {@code from}. */
-  int firstViolated(Value[] values, int offset, long changes, int from) {
+  int firstViolatedFrom(Value[] values, int offset, int from) {
+    formulas.begin(/* skipsPredicates= */ from > 0);
+    return evaluate(values, offset, StateBatch.ALL_CHANGED, from);
+  }
+
+  /**
+   * Returns the first predicate that a state of a batch violates, or {@link #NONE}. The base state,
+   * if there is one, must satisfy all predicates.
+   */
+  int firstViolated(StateBatch batch, int index) {
+    Value[] base = batch.base();
+    if (base == null) {
+      formulas.begin(/* skipsPredicates= */ false);
+    } else {
+      formulas.beginAfter(base, batch.baseOffset());
+    }
+    return evaluate(batch.values(), batch.offset(index), batch.changes(index), 0);
+  }
+
+  private int evaluate(Value[] values, int offset, long changes, int from) {
     if (dependsOn(changes)) {
       evaluator.setState(values, offset);
-      for (Part part : parts) {
+      for (int i = 0; i < parts.length; i++) {
+        Part part = parts[i];
         if (part.index() >= from
             && ((part.reads() & changes) != 0 || part.isImpure())
-            && !part.formula().holds()) {
+            && !formulas.holds(i)) {
           return part.index();
         }
       }

@@ -44,6 +44,7 @@ final class SearchWorker {
   private final @Nullable SearchObserver observer;
   private final @Nullable StepObserver steps;
   private final WorkerPosition position;
+  private final StatePrefetcher prefetcher;
 
   /** Whether a replay of a state may need to know its level. */
   private final boolean isImpure;
@@ -80,6 +81,7 @@ final class SearchWorker {
     this.evaluator = compiled.evaluator;
     this.batch = compiled.batch;
     this.checksDeadlock = split.model().checksDeadlock();
+    this.prefetcher = new StatePrefetcher(split.model().variables());
     this.seen = stores.seen();
     this.queue = stores.queue().newHandle();
     this.counts = stores.counts();
@@ -193,6 +195,7 @@ final class SearchWorker {
   void expand(Value[] values, int offset, long fingerprint, long stateNumber, int level) {
     number = stateNumber;
     position.begin(stateNumber, level);
+    prefetcher.expanding(values, offset);
     counts.increment(id, WorkerCounters.EXPANDED);
     try {
       if (steps != null) {
@@ -335,6 +338,9 @@ final class SearchWorker {
     evaluator.setState(predecessor, offset);
     for (int i = from; i < Math.min(to, batch.size()); i++) {
       try {
+        if (passed == null && compiled.repeatsStep(i)) {
+          continue;
+        }
         int violated = compiled.violatedImpliedAction(i);
         if (violated != CompiledPredicates.NONE) {
           SearchFinding finding =
@@ -411,8 +417,7 @@ final class SearchWorker {
     int from = 0;
     do {
       // The base state may violate an invariant, so unchanged variables prove nothing.
-      int violated =
-          compiled.firstViolated(compiled.invariants, index, StateBatch.ALL_CHANGED, from);
+      int violated = compiled.firstViolatedFrom(compiled.invariants, index, from);
       if (violated == CompiledPredicates.NONE) {
         return;
       }

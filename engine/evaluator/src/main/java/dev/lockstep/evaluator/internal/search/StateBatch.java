@@ -24,6 +24,7 @@ final class StateBatch implements StateSink, Successors {
   static final long ALL_CHANGED = -1;
 
   private static final int INITIAL_CAPACITY = 16;
+  private static final int DUPLICATE_WINDOW = 64;
 
   /**
    * The number of uses after which the array of values is reallocated. The new array lies among
@@ -35,6 +36,7 @@ final class StateBatch implements StateSink, Successors {
   private final int variables;
   private Value[] values;
   private long[] fingerprints = new long[INITIAL_CAPACITY];
+  private long[] hashes = new long[INITIAL_CAPACITY];
   private long[] changes = new long[INITIAL_CAPACITY];
   private int[] actions = new int[INITIAL_CAPACITY];
   private @Nullable ActionTracker tracker;
@@ -100,10 +102,36 @@ final class StateBatch implements StateSink, Successors {
         }
       }
     }
+    append(hash, changed);
+  }
+
+  /** {@inheritDoc} The state whose successor this is must be the base state. */
+  @Override
+  public void acceptChanges(Value[] step, int count) {
+    if (size == fingerprints.length) {
+      grow();
+    }
+    int start = size * count;
+    System.arraycopy(step, 0, values, start, count);
+    long hash = baseHash;
+    long changed = 0;
+    for (int i = 0; i < count; i++) {
+      Value value = step[count + i];
+      if (value != null && !value.is(step[i])) {
+        values[start + i] = value;
+        hash += value.hashAt(i) - step[i].hashAt(i);
+        changed |= bitOf(i);
+      }
+    }
+    append(hash, changed);
+  }
+
+  private void append(long hash, long changed) {
     if (tracker != null) {
       actions[size] = tracker.current();
     }
     fingerprints[size] = fingerprintOf(hash);
+    hashes[size] = hash;
     changes[size++] = changed;
   }
 
@@ -115,6 +143,15 @@ final class StateBatch implements StateSink, Successors {
   /** Returns the number of intermediate states through which the states were generated. */
   int intermediate() {
     return intermediate;
+  }
+
+  /** Returns the array that holds the base state, or null if there is no base. */
+  Value @Nullable [] base() {
+    return base;
+  }
+
+  int baseOffset() {
+    return baseOffset;
   }
 
   /**
@@ -145,6 +182,7 @@ final class StateBatch implements StateSink, Successors {
     }
     values = Sets.copy(values, 2 * values.length);
     fingerprints = Arrays.copyOf(fingerprints, 2 * size);
+    hashes = Arrays.copyOf(hashes, 2 * size);
     changes = Arrays.copyOf(changes, 2 * size);
     actions = Arrays.copyOf(actions, 2 * size);
   }
@@ -184,6 +222,19 @@ final class StateBatch implements StateSink, Successors {
   /** Returns the bit mask of the variables in which a state differs from the base. */
   long changes(int index) {
     return changes[index];
+  }
+
+  /**
+   * Returns whether a state equals one of the states shortly before it. The result is valid until
+   * {@link #retainInModel}.
+   */
+  boolean isDuplicate(int index) {
+    for (int i = index - 1; i >= Math.max(0, index - DUPLICATE_WINDOW); i--) {
+      if (hashes[i] == hashes[index]) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Makes this batch record the action that generates each state. */

@@ -122,7 +122,7 @@ public final class StrictOperations {
     return switch (op) {
       case IN_RANGE -> Value.of(isInRange(a, b.asInteger(), c.asInteger()));
       case HAS_RANGE_DOMAIN -> Value.of(hasDomain(a, b.asInteger(), c.asInteger()));
-      case HAS_KEY_AT -> Value.of(a.domain().items()[b.asInteger()].is(c));
+      case HAS_KEY_AT -> Value.of(hasKeyAt(a.domain().items(), b.asInteger(), c));
       case SUB_SEQUENCE -> subSequence(a, b.asInteger(), c.asInteger());
       default -> throw new IllegalArgumentException(op + " does not take three values");
     };
@@ -167,6 +167,10 @@ public final class StrictOperations {
     }
     boolean isAlike = value.domain().items()[0].kind() == keys[0].kind();
     return required(value, isAlike).items().length == keys.length;
+  }
+
+  private static boolean hasKeyAt(Value[] keys, int index, Value key) {
+    return index < keys.length && keys[index].is(key);
   }
 
   private static Value[] integers(Value set) {

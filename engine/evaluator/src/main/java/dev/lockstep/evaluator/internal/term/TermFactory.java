@@ -43,6 +43,9 @@ public final class TermFactory {
   private Purity purity = Purity.PURE;
   private volatile int slots;
 
+  /** The slot for the part that merged clauses of an {@code EXCEPT} change, once there are any. */
+  private int partSlot = NO_SLOT;
+
   /**
    * Creates a factory for a spec with the given number of variables. Its terms cannot compute new
    * strings.
@@ -358,6 +361,40 @@ public final class TermFactory {
   /** Returns the term for a binder or a loop. */
   public Term bind(Op op, int slot, Term... operands) {
     return make(op, slot, null, operands);
+  }
+
+  /**
+   * Returns the term for one clause of an {@code EXCEPT}, with the operands of {@link Op#EXCEPT}.
+   * Consecutive clauses that change fields of the same part, as in {@code ![i].a = x, ![i].b = y},
+   * become a single clause that changes this part.
+   */
+  public Term except(int slot, Term... operands) {
+    Term clause = bind(Op.EXCEPT, slot, operands);
+    Term previous = operands[0];
+    int last = operands.length - 2;
+    if (last < 2
+        || operands[last].constant() == null
+        || previous.op != Op.EXCEPT
+        || previous.operands.length < last + 1
+        || !Arrays.equals(operands, 1, last, previous.operands, 1, last)
+        || clause.isImpure()
+        || clause.hasCall()
+        || LazySets.isLazyFunction(previous.operands[0])) {
+      return clause;
+    }
+    Term changedPart;
+    if (previous.slot == partSlot && previous.operands.length == last + 1) {
+      changedPart = previous.body();
+    } else if (previous.operands.length == last + 2 && previous.operands[last].constant() != null) {
+      partSlot = partSlot == NO_SLOT ? newSlot() : partSlot;
+      changedPart =
+          bind(Op.EXCEPT, previous.slot, slot(partSlot), previous.operands[last], previous.body());
+    } else {
+      return clause;
+    }
+    Term[] merged = Arrays.copyOf(previous.operands, last + 1);
+    merged[last] = bind(Op.EXCEPT, slot, changedPart, operands[last], clause.body());
+    return bind(Op.EXCEPT, partSlot, merged);
   }
 
   /** Returns the infinite set of the values that pass a test, such as {@link Op#IS_NATURAL}. */

@@ -33,7 +33,12 @@ public final class Functions {
   public static int indexOf(Value function, Value key) {
     Value keys = function.keys;
     if (keys != null) {
-      return Sets.indexOf(keys.items, key);
+      // Keys are often consecutive integers, or strings or model values with consecutive ranks.
+      Value[] all = keys.items;
+      int guess = key.number - all[0].number;
+      return guess >= 0 && guess < all.length && all[guess].hash == key.hash
+          ? guess
+          : Sets.indexOf(all, key);
     }
     int length = function.values().length;
     if (key.kind == Value.INTEGER) {
@@ -45,46 +50,42 @@ public final class Functions {
     return -1;
   }
 
-  /**
-   * Returns whether a value is a function that has the given key at the given index. This is a fast
-   * check that never throws an exception.
-   */
-  public static boolean hasKeyAt(Value function, Value key, int index) {
-    Value keys = function.keys;
-    return keys != null
-        ? index < keys.items.length && keys.items[index] == key
-        : function.kind == Value.FUNCTION
-            && index < function.items.length
-            && key.kind == Value.INTEGER
-            && key.number == index + 1;
+  /** Returns whether two values are functions with the same domain. */
+  public static boolean haveSameDomain(Value one, Value two) {
+    return one.kind == Value.FUNCTION
+        && two.kind == Value.FUNCTION
+        && one.items.length == two.items.length
+        && ValueOrder.haveSameKeys(one, two);
   }
 
-  /**
-   * Returns the index of a key, and throws {@link EvaluationException} if the key is not in the
-   * domain.
-   */
-  public static int requireIndex(Value function, Value key) {
-    int index = indexOf(function, key);
-    if (index < 0) {
-      throw EvaluationException.error("a function is applied outside of its domain");
-    }
-    return index;
+  /** Returns the exception to throw if a function is applied to a key that it does not have. */
+  public static EvaluationException outsideOfDomain() {
+    return EvaluationException.error("a function is applied outside of its domain");
   }
 
   public static Value apply(Value function, Value key) {
-    return function.items[requireIndex(function, key)];
+    int index = indexOf(function, key);
+    if (index < 0) {
+      throw outsideOfDomain();
+    }
+    return function.items[index];
   }
 
   /** Returns a copy of a function in which the value at the given index is replaced. */
   public static Value with(Value function, int index, Value value) {
     Value old = function.items[index];
-    if (old.is(value)) {
-      return function;
-    }
-    Value[] values = Sets.copy(function.items, function.items.length);
+    return old.is(value)
+        ? function
+        : with(function, index, value, function.hash - old.hashAt(index) + value.hashAt(index));
+  }
+
+  /** Implements {@link #with(Value, int, Value)}, given the hash of the result. */
+  static Value with(Value function, int index, Value value, long hash) {
+    Value[] items = function.items;
+    Value[] values = new Value[items.length];
+    System.arraycopy(items, 0, values, 0, values.length);
     values[index] = value;
-    long hash = function.hash - old.hashAt(index) + value.hashAt(index);
-    int weight = Value.capped((long) function.number - old.weight() + value.weight());
+    int weight = Value.capped((long) function.number - items[index].weight() + value.weight());
     return new Value(Value.FUNCTION, hash, weight, values, function.keys);
   }
 

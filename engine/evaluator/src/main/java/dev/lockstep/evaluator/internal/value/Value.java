@@ -174,13 +174,25 @@ public final class Value {
   }
 
   private static Value withKeys(@Nullable Value keys, Value[] values) {
-    long hash = mix(keys == null ? GAMMA : keys.hash - GAMMA);
+    long hash = hashOfKeys(keys);
     long weight = keys == null ? HEADER_WEIGHT : HEADER_WEIGHT + keys.number;
     for (int i = 0; i < values.length; i++) {
       hash += values[i].hashAt(i);
       weight += values[i].weight();
     }
     return new Value(FUNCTION, hash, capped(weight), values, keys);
+  }
+
+  /**
+   * Returns the contribution of a domain to the hash of a function. Each of the function's values
+   * adds its {@link #hashAt}.
+   */
+  public static long hashOfDomain(Value domain) {
+    return hashOfKeys(domain.isOneToN() ? null : domain);
+  }
+
+  private static long hashOfKeys(@Nullable Value keys) {
+    return mix(keys == null ? GAMMA : keys.hash - GAMMA);
   }
 
   private boolean isOneToN() {
@@ -227,6 +239,11 @@ public final class Value {
    */
   public int weight() {
     return kind >= SET ? number : (kind == INTEGER && !isCached(number)) ? HEADER_WEIGHT : 1;
+  }
+
+  /** Returns whether some item weighs more than a reference. The items are not read. */
+  public boolean hasCompoundItems() {
+    return weight() > HEADER_WEIGHT + items.length + (keys == null ? 0 : keys.number);
   }
 
   public byte kind() {
@@ -311,6 +328,11 @@ public final class Value {
       throw wrongKind("sequence");
     }
     return items;
+  }
+
+  /** Returns the domain of a function that is not a sequence, and null for any other value. */
+  public @Nullable Value keys() {
+    return keys;
   }
 
   /** Returns the domain of a function. For a long sequence, each call builds the domain again. */

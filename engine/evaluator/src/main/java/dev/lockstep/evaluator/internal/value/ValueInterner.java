@@ -38,13 +38,13 @@ public final class ValueInterner {
    */
   public Value with(Value function, int index, Value value) {
     Value old = function.items[index];
-    if (old == value) {
+    if (old.is(value)) {
       return function;
     }
     long hash = function.hash - old.hashAt(index) + value.hashAt(index);
     int bucket = (int) hash & (hashes.length - 1);
     return hashes[bucket] == hash
         ? values[bucket]
-        : intern(Functions.with(function, index, intern(value)));
+        : intern(Functions.with(function, index, intern(value), hash));
   }
 }

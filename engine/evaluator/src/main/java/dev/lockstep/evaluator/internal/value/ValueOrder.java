@@ -76,7 +76,7 @@ public final class ValueOrder {
         || two.isUntypedModelValue();
   }
 
-  private static boolean haveSameKeys(Value one, Value two) {
+  static boolean haveSameKeys(Value one, Value two) {
     return one.keys == two.keys || (one.keys != null && two.keys != null && one.keys.is(two.keys));
   }
 

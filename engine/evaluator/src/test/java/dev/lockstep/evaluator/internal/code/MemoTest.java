@@ -13,21 +13,18 @@ final class MemoTest {
 
   private int evaluations;
 
-  private Memo rangeBetweenSlots(long bytes) {
+  private Memo rangeBetweenSlots(long bytes, int work) {
+    ExpressionCompiler compiler = new ExpressionCompiler(new TermFactory(1), new MemoBudget(bytes));
     ExpressionNode range =
         new ExpressionNode() {
           @Override
           Value evaluate(Value[] frame) {
             evaluations++;
+            compiler.meter.work += work;
             return Sets.range(frame[0].asInteger(), frame[1].asInteger());
           }
         };
-    return new Memo(
-        range,
-        new int[] {0, 1},
-        50,
-        null,
-        new ExpressionCompiler(new TermFactory(1), new MemoBudget(bytes)));
+    return new Memo(range, new int[] {0, 1}, 50, null, compiler);
   }
 
   private static void evaluateRandomRanges(Memo memo, int times) {
@@ -42,14 +39,21 @@ final class MemoTest {
 
   @Test
   void table_grows_until_most_results_are_cached() {
-    evaluateRandomRanges(rangeBetweenSlots(1 << 24), 100_000);
+    evaluateRandomRanges(rangeBetweenSlots(1 << 24, 50), 100_000);
 
     assertThat(evaluations).isLessThan(20_000);
   }
 
   @Test
+  void cheap_node_gets_no_large_table() {
+    evaluateRandomRanges(rangeBetweenSlots(1 << 24, 0), 100_000);
+
+    assertThat(evaluations).isGreaterThan(40_000);
+  }
+
+  @Test
   void memo_with_a_tiny_budget_caches_little_but_stays_correct() {
-    evaluateRandomRanges(rangeBetweenSlots(2_000), 100_000);
+    evaluateRandomRanges(rangeBetweenSlots(2_000, 50), 100_000);
 
     assertThat(evaluations).isGreaterThan(90_000);
   }

@@ -270,7 +270,7 @@ final class BuiltInTranslator implements ToolGlobals {
       int slot = translator.slots.acquire(AtNode.class);
       parts.add(value(pair[1], scope.bind(AtNode.class, terms.slot(slot)), mode));
       translator.slots.release(AtNode.class, slot);
-      function = terms.bind(Op.EXCEPT, slot, parts.toArray(new Term[0]));
+      function = terms.except(slot, parts.toArray(new Term[0]));
     }
     return function;
   }
