@@ -87,7 +87,8 @@ sealed interface TextLayout {
       if (value.kind() == Value.SET) {
         return size <= MAX_PRINTED_SET && !Sets.isRange(value) && areCertain(value.items());
       } else if (value.isAtom() || value.isSequence()) {
-        return areCertain(value.items());
+        // The bundled TLC prints an empty function as << >>, and an empty tuple as <<>>.
+        return (value.isAtom() || size > 0) && areCertain(value.items());
       }
       for (Value key : value.domain().items()) {
         if (key.kind() == Value.STRING
