@@ -239,10 +239,11 @@ class ArchitectureTest {
     "reduction,   syntax loading interpreted checking compiler symmetry behaviours",
     "recording,   interpreted checking compiler",
     "exhaustive,  operators loading interpreted checking compiler temporal behaviours reduction"
-        + " recording",
+        + " recording symmetry",
     "simulation,  operators loading interpreted checking compiler temporal compiled behaviours"
         + " recording",
     "distributed, loading interpreted checking compiler compiled behaviours reduction exhaustive"
+        + " symmetry"
   })
   void an_engine_package_has_only_the_allowed_dependencies(String name, String used) {
     String internal = "dev.lockstep.tlc.engine.internal";

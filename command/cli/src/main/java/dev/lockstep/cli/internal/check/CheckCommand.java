@@ -82,6 +82,7 @@ import picocli.CommandLine.Parameters;
       "  lockstep check --spec My.tla --no-deadlock --junit junit.xml",
       "  lockstep check --spec My.tla --coverage --itf bug.itf.json --dot My.dot",
       "  lockstep check --spec My.tla --simulate --depth 200 --budget-seconds 600",
+      "  lockstep check --spec My.tla --symmetry",
       "  lockstep check --spec My.tla --checkpoint states",
       "  lockstep check --spec My.tla --recover states",
       "  lockstep check --spec My.tla --distributed"
@@ -146,6 +147,8 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Mixin CheckSearchOptions searchOptions = new CheckSearchOptions();
 
+  @Mixin SymmetryOption symmetry = new SymmetryOption();
+
   @Mixin ReportFile page = new ReportFile();
 
   @Mixin CheckFiles outputFiles = new CheckFiles();
@@ -162,6 +165,12 @@ public final class CheckCommand implements Callable<Integer> {
     requireAtLeast("--budget-seconds", budgetSeconds.orElse(1L), 1);
     searchOptions.check();
     outputFiles.check();
+    rejectIf(
+        symmetry.isGiven && searchOptions.simulate, "--simulate and --symmetry exclude each other");
+    rejectIf(
+        symmetry.isGiven && protocol.isPresent(),
+        "--symmetry requires --spec, because it would change the recorded state counts of a"
+            + " protocol");
     if (searchOptions.distributed && workers.isPresent()) {
       throw InputException.of("--distributed and --workers exclude each other")
           .hint("Pass --workers to `lockstep worker` instead.");
@@ -206,6 +215,9 @@ public final class CheckCommand implements Callable<Integer> {
 
   private CheckSettings settings() {
     CheckSettings settings = CheckSettings.DEFAULT;
+    if (protocol.isEmpty()) {
+      settings = symmetry.addTo(settings, output);
+    }
     if (noDeadlock) {
       settings = settings.with(CheckSettings.Flag.NO_DEADLOCK);
     }
@@ -383,9 +395,11 @@ public final class CheckCommand implements Callable<Integer> {
     if (output.isJson()) {
       CheckJson.addEngine(document, found);
       new SearchReport(found).addTo(document);
+      symmetry.addTo(document);
       output.print(document);
     } else {
       new SearchReport(found).show(output);
+      symmetry.showSuggestion(output);
     }
     output.phases().begin(PhaseTracker.REPORTING);
     outputFiles.write(source, found.result(), output, document);

@@ -216,6 +216,8 @@ class LongRunsTest {
         "--distributed --workers 2 | --distributed and --workers exclude each other",
         "--model problem --distributed --listen 10997 | --listen must be HOST:PORT",
         "--model small --distributed --listen 127.0.0.1:0 | cannot check temporal properties",
+        "--symmetry | --symmetry requires --spec",
+        "--simulate --symmetry | --simulate and --symmetry exclude each other",
         "--secret-file x | --secret-file requires --distributed",
         "--model problem --distributed --secret-file missing.txt | missing.txt",
         "--fingerprint-sets 2 | --fingerprint-sets requires --distributed",

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The settings of a check that are not part of the Java API. Most of them correspond to options of
@@ -20,6 +21,8 @@ import java.util.Set;
  * @param dump where to write the state graph, if at all
  * @param listener receives the events of the check while it runs
  * @param maxSetSize the size of the largest set that TLC enumerates, if it is not TLC's default
+ * @param symmetryListener is told of a symmetry that the configuration does not declare. Without a
+ *     listener, a check looks for one only if it has {@link Flag#USE_SYMMETRY}
  */
 public record CheckSettings(
     Set<Flag> flags,
@@ -27,7 +30,8 @@ public record CheckSettings(
     List<String> postconditions,
     Optional<GraphDump> dump,
     CheckListener listener,
-    OptionalInt maxSetSize) {
+    OptionalInt maxSetSize,
+    Optional<Consumer<SymmetryReport>> symmetryListener) {
 
   /** The settings of a check that was started through the Java API. */
   public static final CheckSettings DEFAULT =
@@ -66,6 +70,10 @@ public record CheckSettings(
     LIVENESS_UP_TO_VIEW,
     /** Accept states without a successor, whatever the configuration says ({@code -deadlock}). */
     NO_DEADLOCK,
+    /**
+     * Use a symmetry that the configuration does not declare, unless there are temporal properties.
+     */
+    USE_SYMMETRY,
     /** Count the steps of TLC's actions, for {@link CheckListener#coverageStarted}. */
     TLC_COVERAGE,
     /**
@@ -108,6 +116,17 @@ public record CheckSettings(
     postconditions = List.copyOf(postconditions);
   }
 
+  /** Creates settings without a listener for symmetries. */
+  public CheckSettings(
+      Set<Flag> flags,
+      OptionalLong seed,
+      List<String> postconditions,
+      Optional<GraphDump> dump,
+      CheckListener listener,
+      OptionalInt maxSetSize) {
+    this(flags, seed, postconditions, dump, listener, maxSetSize, Optional.empty());
+  }
+
   /** Creates settings with TLC's default limit on the size of sets. */
   public CheckSettings(
       Set<Flag> flags,
@@ -133,7 +152,14 @@ public record CheckSettings(
   public CheckSettings with(Flag flag) {
     Set<Flag> more = EnumSet.of(flag);
     more.addAll(flags);
-    return new CheckSettings(more, seed, postconditions, dump, listener, maxSetSize);
+    return new CheckSettings(
+        more, seed, postconditions, dump, listener, maxSetSize, symmetryListener);
+  }
+
+  /** Returns these settings with a listener for symmetries. */
+  public CheckSettings withSymmetryListener(Consumer<SymmetryReport> receiver) {
+    return new CheckSettings(
+        flags, seed, postconditions, dump, listener, maxSetSize, Optional.of(receiver));
   }
 
   /**

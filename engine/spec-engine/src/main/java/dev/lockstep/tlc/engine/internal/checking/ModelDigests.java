@@ -4,6 +4,7 @@ import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Tlc;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
 import dev.lockstep.tlc.internal.SourceDigest;
 import dev.lockstep.tlc.internal.released.ReleasedTexts;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
@@ -33,6 +34,9 @@ public final class ModelDigests {
   /** The part that is present only if deadlocks are accepted regardless of the configuration. */
   public static final String NO_DEADLOCK = "the option --no-deadlock";
 
+  /** The part that is present only if the search uses a symmetry that is not declared. */
+  public static final String SYMMETRY = "the option --symmetry";
+
   private static final String CONFIGURATION = "the configuration";
 
   /** Matches the queries whose results contain line numbers, which a spec could put in a state. */
@@ -51,6 +55,7 @@ public final class ModelDigests {
     if (CheckSettings.current().has(CheckSettings.Flag.NO_DEADLOCK)) {
       parts.put(NO_DEADLOCK, digest(NO_DEADLOCK));
     }
+    ModelReductions.extension(spec.tool()).ifPresent(sets -> parts.put(SYMMETRY, digest(sets)));
     for (Path module : spec.diagnostics().modules()) {
       String name = String.valueOf(module.getFileName());
       parts.put(name, digest(Files.readAllBytes(module)));

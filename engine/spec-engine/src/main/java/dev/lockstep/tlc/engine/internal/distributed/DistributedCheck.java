@@ -22,6 +22,7 @@ import dev.lockstep.tlc.engine.internal.distributed.RemoteWorker.FailureReport;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
+import dev.lockstep.tlc.engine.internal.symmetry.UndeclaredSymmetry;
 import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.IOException;
@@ -92,6 +93,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     this.steps = new StepChecker(spec);
     this.sets = new FingerprintSetPool(plan.fingerprintSets(), plan.notes());
     UnsupportedFeatures.check(spec, source);
+    UndeclaredSymmetry.useIfAsked(spec);
     this.mayFallBack = wanted != Engine.LOCKSTEP;
     this.needsTlc = wanted == Engine.TLC ? Optional.empty() : UnsupportedFeatures.needsTlc(spec);
     if (needsTlc.isPresent() && !mayFallBack) {
@@ -397,6 +399,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
 
   @Override
   public SearchResult with(Result result) {
+    UndeclaredSymmetry.suggestAfter(spec, result);
     return new SearchResult(
         result, List.of(), Optional.ofNullable(acceptor).map(WorkerAcceptor::statistics));
   }

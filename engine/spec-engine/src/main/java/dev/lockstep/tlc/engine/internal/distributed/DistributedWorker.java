@@ -17,6 +17,7 @@ import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.distributed.PeerConnection.Kind;
 import dev.lockstep.tlc.engine.internal.exhaustive.ModelTranslation;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.symmetry.UndeclaredSymmetry;
 import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.SharedSecret;
@@ -321,10 +322,13 @@ public abstract class DistributedWorker implements CheckWorker.Run {
     UniqueString.setSource(string -> internViaServer(string, connection));
     TlcCompatibility.redirectOutput(new PrintBuffer());
     SpecSource source = model.unpack(directory, job.path());
-    CheckSettings settings =
-        model.digests().containsKey(ModelDigests.NO_DEADLOCK)
-            ? CheckSettings.current().with(CheckSettings.Flag.NO_DEADLOCK)
-            : CheckSettings.current();
+    CheckSettings settings = CheckSettings.current();
+    if (model.digests().containsKey(ModelDigests.NO_DEADLOCK)) {
+      settings = settings.with(CheckSettings.Flag.NO_DEADLOCK);
+    }
+    if (model.digests().containsKey(ModelDigests.SYMMETRY)) {
+      settings = settings.with(CheckSettings.Flag.USE_SYMMETRY);
+    }
     return settings.<LoadedSpec, IOException, SpecException>during(() -> load(source, model));
   }
 
@@ -337,6 +341,7 @@ public abstract class DistributedWorker implements CheckWorker.Run {
           "the check's model does not load on this worker, whose path may lack its jars: "
               + e.getMessage());
     }
+    UndeclaredSymmetry.useIfAsked(spec);
     List<String> differences =
         ModelDigests.differences(ModelDigests.of(spec, source), model.digests());
     if (!differences.isEmpty()) {

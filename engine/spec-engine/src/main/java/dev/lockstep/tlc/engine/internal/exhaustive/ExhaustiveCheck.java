@@ -29,6 +29,7 @@ import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
+import dev.lockstep.tlc.engine.internal.symmetry.UndeclaredSymmetry;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,6 +89,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     plan.checkpoints().ifPresent(CheckpointSession::prepare);
     this.spec = deferred.during(() -> LoadedSpec.forSearch(source));
     new TlcDescriptions(spec).modelLoaded();
+    UndeclaredSymmetry.useIfAsked(spec);
     Optional<CheckpointSession> session =
         plan.checkpoints().isPresent()
             ? CheckpointSession.open(spec, source, plan.checkpoints().get())
@@ -374,6 +376,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
   @Override
   public SearchResult with(Result result) {
+    UndeclaredSymmetry.suggestAfter(spec, result);
     return extensions.toSearchResult(result);
   }
 

@@ -79,7 +79,7 @@ public final class LoadedSpec {
   private final SpecConstants assigned;
   private final SortedMap<String, TlaValue> constants;
   private final Map<String, ModelValue> modelValues;
-  private final boolean comparesWholeStates;
+  private boolean comparesWholeStates;
   private final EvaluationLock lock;
   private final Optional<StateAlias> alias;
   private final List<OpDefNode> postconditions;
@@ -287,6 +287,15 @@ public final class LoadedSpec {
 
   public TlcValues values() {
     return values;
+  }
+
+  /**
+   * Adds all permutations of each of the sets to the model's symmetry. This method must be called
+   * before any state is computed.
+   */
+  public void extendSymmetry(List<List<ModelValue>> sets) {
+    ModelReductions.extendSymmetry(tool, sets);
+    comparesWholeStates = false;
   }
 
   boolean comparesWholeStates() {

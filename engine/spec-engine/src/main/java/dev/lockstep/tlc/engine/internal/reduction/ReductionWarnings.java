@@ -33,7 +33,7 @@ final class ReductionWarnings {
    * Records the warnings. Most are omitted if every state was also checked without the reduction.
    */
   void warn(boolean isEveryStateChecked) {
-    if (ModelReductions.permutations(tool).length > 0) {
+    if (ModelReductions.declaredPermutations(tool).length > 0) {
       Map<String, TlaValue> values = new LinkedHashMap<>(spec.constants());
       if (!isEveryStateChecked) {
         values.putAll(SymmetryDetection.valuesInUse(tool, spec.values()));
@@ -68,7 +68,7 @@ final class ReductionWarnings {
     constants.forEach(
         (name, constant) -> {
           Value value = spec.values().toTlc(constant);
-          for (IMVPerm permutation : ModelReductions.permutations(tool)) {
+          for (IMVPerm permutation : ModelReductions.declaredPermutations(tool)) {
             if (!spec.values().fromTlc(value.permute(permutation)).equals(constant)) {
               asymmetric.add(name);
               return;

@@ -223,7 +223,8 @@ final class FormulaDependencies {
           recordObstacle(
               operator.getName() + ", a table of the configuration, at " + location(site));
       case OpValue ignored -> visitJavaOperator(operator, site, inValue);
-      case UserValue ignored -> visitJavaOperator(operator, site, inValue);
+      case UserValue ignored when isStandard(operator) ->
+          visitJavaOperator(operator, site, inValue);
       case Value value -> visitConstant(operator, value, inValue);
       default -> {
         // For a constant of an instantiated module, the substitution was walked at the instance.
@@ -255,6 +256,10 @@ final class FormulaDependencies {
 
   /** Examines an operator that is implemented in Java. */
   private void visitJavaOperator(SymbolNode operator, SemanticNode site, boolean inValue) {
+    if (isReplaced(operator)) {
+      followReplacement(operator, site, inValue);
+      return;
+    }
     switch (JavaOperatorSymmetry.classify(operator)) {
       case SYMMETRIC -> {
         // The operator does not distinguish atoms.
@@ -293,8 +298,57 @@ final class FormulaDependencies {
         definitions.put(operator.getName().toString(), listed.get());
       }
       walkText(operator, true);
-    } else if (operator instanceof OpDefNode) {
+    } else if (isOverriddenInJava(operator)) {
+      visitJavaOperator(operator, operator, false);
+    } else if (operator instanceof OpDefNode && !isReplaced(operator)) {
       walkText(operator, false);
+    } else {
+      followReplacement(operator, operator, false);
+    }
+  }
+
+  private static boolean isStandard(SymbolNode operator) {
+    return operator instanceof OpDefNode definition && definition.getSource().isStandardModule();
+  }
+
+  /** Returns whether the value of a definition may come from Java instead of from its text. */
+  private boolean isOverriddenInJava(SymbolNode operator) {
+    return operator instanceof OpDefNode definition
+        && definition.getSource().getBody().getToolObject(tool.getId()) != null;
+  }
+
+  /** Returns whether the configuration may replace a name with a definition, in any module. */
+  private boolean isReplaced(SymbolNode operator) {
+    return tool.getModelConfig().getOverrides().containsKey(operator.getName().toString())
+        || tool.getModelConfig().getOverrides().containsKey(sourceName(operator))
+        || isReplacedInModule(operator);
+  }
+
+  private boolean isReplacedInModule(SymbolNode operator) {
+    Map<?, ?> byModule = tool.getModelConfig().getModOverrides();
+    return byModule.values().stream()
+        .anyMatch(replaced -> ((Map<?, ?>) replaced).containsKey(sourceName(operator)));
+  }
+
+  /** Returns the name of a symbol without the prefixes of instances. */
+  private static String sourceName(SymbolNode operator) {
+    String name = operator.getName().toString();
+    return name.substring(name.lastIndexOf('!') + 1);
+  }
+
+  /**
+   * Examines the definition by which the configuration replaces a name. This is needed if the name
+   * has no enumerable value, because neither its value nor its own text then tells what it means.
+   */
+  private void followReplacement(SymbolNode operator, SemanticNode site, boolean inValue) {
+    String name = operator.getName().toString();
+    String replacement = tool.getModelConfig().getOverrides().get(name);
+    OpDefNode definition =
+        replacement == null ? null : tool.getSpecProcessor().getRootModule().getOpDef(replacement);
+    if (definition == null || isReplacedInModule(operator) || isReplaced(definition)) {
+      recordObstacle(name + ", which the configuration replaces, at " + location(site));
+    } else {
+      resolve(definition, site, inValue);
     }
   }
 

@@ -127,6 +127,18 @@ public final class SymmetryDetection {
     }
   }
 
+  /** Returns the atoms that occur in the constant values on which the formulas depend. */
+  Set<TlaValue> atomsInUse() {
+    Set<TlaValue> atoms = new HashSet<>();
+    dependencies.constants().forEach(constant -> atoms.addAll(constant.atoms()));
+    return atoms;
+  }
+
+  /** Returns the first construct that may distinguish any two atoms, with its location. */
+  Optional<String> obstacleForAllAtoms() {
+    return dependencies.obstacle();
+  }
+
   public Interchangeable find() {
     SortedSet<TlaValue> atoms = new TreeSet<>(TlaValue.ORDER);
     constants.forEach(constant -> atoms.addAll(constant.atoms()));
