@@ -39,6 +39,7 @@ public final class WriteTables {
     all.put("check-safety", () -> CheckTables.compareWithTlc(folder, "safety"));
     all.put("check-liveness", () -> CheckTables.compareWithTlc(folder, "liveness"));
     all.put("check-workers", () -> CheckTables.workers(folder));
+    all.put(DistributedTable.NAME, () -> DistributedTable.measure(folder));
     all.put("check-scaling", () -> LongRunTables.scaling(folder));
     all.put("check-checkpoints", () -> LongRunTables.checkpoints(folder));
     all.put(LongRunTables.LARGE, () -> LongRunTables.large(folder));
@@ -96,8 +97,8 @@ public final class WriteTables {
       System.err.println("The table check-large is measured only if it is named.");
     }
     if (names.isEmpty() && !ExampleModel.isCheckoutGiven()) {
-      left.removeAll(List.of("check-safety", "check-liveness"));
-      System.err.println("Without TLA_EXAMPLES, check-safety and check-liveness stay as they are.");
+      left.removeAll(List.of("check-safety", "check-liveness", DistributedTable.NAME));
+      System.err.println("Without TLA_EXAMPLES, the tables of its models stay as they are.");
     }
     if (names.isEmpty() && !PublicProofs.areCheckoutsGiven()) {
       left.remove("public-proofs");

@@ -25,7 +25,6 @@ class UndeclaredSymmetryTest {
       Spec == Init /\\ [][Next]_up /\\ WF_up(Next)
       Any1(S) == TRUE
       Open == Nat
-      %s
       """;
 
   @TempDir private Path directory;
@@ -35,10 +34,7 @@ class UndeclaredSymmetryTest {
     String other = config.contains("Other") ? "" : " CONSTANT Other = 0";
     String node = config.contains("Node") ? "" : " CONSTANT Node = {a, b, c}";
     return TestSpecs.sourceOf(
-        directory,
-        "Ups",
-        BODY.formatted(definitions),
-        "SPECIFICATION Spec " + config + other + node);
+        directory, "Ups", BODY + definitions, "SPECIFICATION Spec " + config + other + node);
   }
 
   @ParameterizedTest

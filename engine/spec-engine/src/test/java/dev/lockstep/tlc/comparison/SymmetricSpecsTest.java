@@ -26,25 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class SymmetricSpecsTest {
 
-  private static final String BODY =
-      """
-      EXTENDS Naturals, Sequences, FiniteSets, FiniteSetsExt, SequencesExt, TLC
-      CONSTANTS Node, Leader, Group, Extra
-      VARIABLES up, count
-      First == CHOOSE n \\in Node : TRUE
-      Order == SetToSeq(Node)
-      Majority == {S \\in SUBSET Node : 2 * Cardinality(S) > Cardinality(Node)}
-      Words == Seq(Group)
-      Hook(n) == TRUE
-      Replacement(n) == %s
-      Init == up \\in {{n} : n \\in {n \\in Node : %s}} \\union {{}} /\\ count = [n \\in Node |-> 0]
-      Next == \\E n \\in Node :
-        \\/ (%s) /\\ up' = up \\union {n} /\\ UNCHANGED count
-        \\/ (%s) /\\ n \\in up /\\ count' = [count EXCEPT ![n] = 1] /\\ up' = up \\ {n}
-      Invariant == \\A n \\in Node : count[n] = 0 \\/ n \\notin up \\/ (%s) \\/ (%s)
-      Constraint == \\A n \\in up : Cardinality(up) < 3 \\/ (%s)
-      """;
-
   /** Conditions on the node {@code n} that treat all nodes alike. */
   private static final List<String> SYMMETRIC =
       List.of(
@@ -96,7 +77,26 @@ class SymmetricSpecsTest {
                     1 + random.nextInt(4),
                     1 + random.nextInt(4),
                     random.nextBoolean() ? " Hook <- Replacement" : "");
-    return TestSpecs.sourceOf(folder, "Nodes", BODY.formatted(holes.toArray()), config);
+    String body =
+        """
+        EXTENDS Naturals, Sequences, FiniteSets, FiniteSetsExt, SequencesExt, TLC
+        CONSTANTS Node, Leader, Group, Extra
+        VARIABLES up, count
+        First == CHOOSE n \\in Node : TRUE
+        Order == SetToSeq(Node)
+        Majority == {S \\in SUBSET Node : 2 * Cardinality(S) > Cardinality(Node)}
+        Words == Seq(Group)
+        Hook(n) == TRUE
+        Replacement(n) == %s
+        Init == up \\in {{n} : n \\in {n \\in Node : %s}} \\union {{}} /\\ count = [n \\in Node |-> 0]
+        Next == \\E n \\in Node :
+          \\/ (%s) /\\ up' = up \\union {n} /\\ UNCHANGED count
+          \\/ (%s) /\\ n \\in up /\\ count' = [count EXCEPT ![n] = 1] /\\ up' = up \\ {n}
+        Invariant == \\A n \\in Node : count[n] = 0 \\/ n \\notin up \\/ (%s) \\/ (%s)
+        Constraint == \\A n \\in up : Cardinality(up) < 3 \\/ (%s)
+        """
+            .formatted(holes.toArray());
+    return TestSpecs.sourceOf(folder, "Nodes", body, config);
   }
 
   private static String condition(Random random) {
