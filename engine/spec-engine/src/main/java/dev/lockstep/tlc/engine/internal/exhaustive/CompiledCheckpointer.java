@@ -251,7 +251,7 @@ final class CompiledCheckpointer implements SearchCheckpoints {
 
   @Override
   public void discard(List<String> files) throws IOException {
-    session.note("the checkpoint is from another build of Lockstep: recomputing its fingerprints");
+    session.note("another build or verb has written the checkpoint: recomputing its fingerprints");
     session.discard(files);
   }
 
