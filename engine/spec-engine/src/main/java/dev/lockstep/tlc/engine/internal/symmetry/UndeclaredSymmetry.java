@@ -149,7 +149,8 @@ public final class UndeclaredSymmetry {
     if (settings.symmetryListener().isEmpty()
         || settings.has(CheckSettings.Flag.USE_SYMMETRY)
         || result.verdict() == Verdict.VIOLATED
-        || (result.distinct() < MIN_STATES && result.elapsed().toSeconds() < MIN_SECONDS)) {
+        || (result.distinct() < MIN_STATES && result.elapsed().toSeconds() < MIN_SECONDS)
+        || !hasTwoNames(spec)) {
       return;
     }
     try {
@@ -157,6 +158,22 @@ public final class UndeclaredSymmetry {
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A suggestion must not cost the user the verdict.
     }
+  }
+
+  /**
+   * Returns whether there are two names that could be interchangeable. This test saves a model
+   * without them the time to load the classes of the analysis.
+   */
+  private static boolean hasTwoNames(LoadedSpec spec) {
+    if (spec.modelValues().size() > 1) {
+      return true;
+    }
+    for (TlaValue constant : spec.constants().values()) {
+      if (constant.atoms().size() > 1) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Optional<SymmetryReport> suggestion() {
