@@ -102,9 +102,16 @@ OneChangeIsKept == [][KeepsOneChange]_vars
 OneChangeIsKeptUses == <<Neighbours, BottomFindsNoChange>>
 ClosureUses == <<Neighbours, KeepsOneChange, LegitimateHasOneChange, OneChangeIsLegitimate'>>
 
+\* Closure excuses every step that looks like a fault. No step of a node does,
+\* because a node changes its counter only when it takes a message.
+NodesMakeNoFault == [][Fault => \A p \in Node : ~ (Tell(p) \/ Hear(p))]_vars
+
+NodesMakeNoFaultUses == <<Neighbours>>
+
 TypeOKUses == <<Neighbours>>
 
-THEOREM Spec => []TypeOK /\ []LegitimateIsExclusive /\ OneChangeIsKept /\ Closure
+THEOREM Spec => /\ [](TypeOK /\ LegitimateIsExclusive)
+                /\ OneChangeIsKept /\ Closure /\ NodesMakeNoFault
 
 ThreePlaces == [n1 |-> 0, n2 |-> 1, n3 |-> 2]
 =============================================================================
