@@ -11,6 +11,7 @@ import static dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelect
 import static dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelection.NEAR;
 import static dev.lockstep.prover.internal.tactic.SolverAttempt.HypothesisSelection.RELATED;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.smt.AxiomSchemas;
 import dev.lockstep.prover.internal.smt.Expr;
@@ -76,6 +77,10 @@ public final class AttemptPortfolio {
       List.of(
           new SolverAttempt(NEAR, TriggerStrategy.ANY, 8, QUORUMS, 500, 2),
           new SolverAttempt(NEAR, TriggerStrategy.STATE, 8, QUORUMS, 500));
+
+  /** The last attempt with each subset. {@link SharedWitnesses} allow it a greater depth. */
+  private static final SolverAttempt WITH_SHARED_WITNESSES =
+      new SolverAttempt(NEAR, TriggerStrategy.MARKERS, 16, QUORUMS, 800);
 
   /** The resource units that one of these attempts may use for all subsets, per unit of effort. */
   private static final long SUBSETS_BUDGET = 2_000_000;
@@ -177,11 +182,20 @@ public final class AttemptPortfolio {
     private boolean provesFromSubset(Expr goal) throws InterruptedException {
       List<Obligation.Hypotheses> subsets = new HypothesisSubsets(hypotheses).forGoal(goal);
       for (SolverAttempt attempt : WITH_SUBSETS) {
-        long end = resources + SUBSETS_BUDGET * effort;
-        for (int i = 0; i < subsets.size() && resources < end; i++) {
-          if (succeeds(attempt, queries.scripts(subsets.get(i), goal).apply(attempt), 0)) {
-            return true;
-          }
+        if (provesFromAny(subsets, goal, attempt)) {
+          return true;
+        }
+      }
+      return provesFromAny(Lists.transform(subsets, SharedWitnesses::of), goal, WITH_SHARED_WITNESSES);
+    }
+
+    private boolean provesFromAny(
+        List<Obligation.Hypotheses> subsets, Expr goal, SolverAttempt attempt)
+        throws InterruptedException {
+      long end = resources + SUBSETS_BUDGET * effort;
+      for (int i = 0; i < subsets.size() && resources < end; i++) {
+        if (succeeds(attempt, queries.scripts(subsets.get(i), goal).apply(attempt), 0)) {
+          return true;
         }
       }
       return false;

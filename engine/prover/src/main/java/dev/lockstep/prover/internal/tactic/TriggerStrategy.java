@@ -129,6 +129,10 @@ enum TriggerStrategy {
                     && !Collections.disjoint(term.operands(), variables)
                     && body.free().containsAll(term.free())
                     && isMatchable(term, variables))
+        // As a conclusion, such a predicate would wait for an instance that only it can create.
+        .filter(
+            term ->
+                !SharedWitnesses.isPredicate(term) || body.split(Op.OR).contains(Logic.not(term)))
         .toList();
   }
 

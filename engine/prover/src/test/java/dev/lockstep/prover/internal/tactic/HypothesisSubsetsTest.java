@@ -60,6 +60,21 @@ class HypothesisSubsetsTest {
             List.of(universal, unlike));
   }
 
+  @Test
+  void shared_witnesses_depend_only_on_the_terms_that_a_subformula_uses() {
+    Expr other = Expr.variable(Sort.ATOM);
+    Expr twin = forall(other, exists(m, and(old.of(ballot.of(m)), eq(ballot.of(m), ballot.of(other)))));
+    Hypotheses given = new Hypotheses(TRUE, TRUE, List.of(twin), List.of(), List.of());
+
+    List<Expr> shared = SharedWitnesses.of(given).near();
+
+    Symbol predicate = (Symbol) shared.getLast().body().label();
+    assertThat(shared)
+        .containsExactly(
+            forall(b, implies(predicate.of(b), exists(m, and(old.of(ballot.of(m)), isOfBallot)))),
+            forall(other, predicate.of(ballot.of(other))));
+  }
+
   private static Expr forall(Expr variable, Expr body) {
     return Quantifiers.forall(List.of(variable), body);
   }
