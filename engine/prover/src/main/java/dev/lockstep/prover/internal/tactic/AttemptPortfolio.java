@@ -186,7 +186,8 @@ public final class AttemptPortfolio {
           return true;
         }
       }
-      return provesFromAny(Lists.transform(subsets, SharedWitnesses::of), goal, WITH_SHARED_WITNESSES);
+      return provesFromAny(
+          Lists.transform(subsets, SharedWitnesses::of), goal, WITH_SHARED_WITNESSES);
     }
 
     private boolean provesFromAny(

@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
  * that instantiation ends much sooner.
  *
  * <p>Only subformulas below conjunctions, disjunctions and quantifiers are replaced. A model of the
- * old hypotheses therefore becomes a model of the new ones if each predicate is given the meaning of
- * its subformula. This class is not thread-safe.
+ * old hypotheses therefore becomes a model of the new ones if each predicate is given the meaning
+ * of its subformula. This class is not thread-safe.
  */
 final class SharedWitnesses {
   private static final String NAME = "witnessed!";

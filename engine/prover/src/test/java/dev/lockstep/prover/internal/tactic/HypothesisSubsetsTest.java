@@ -63,7 +63,8 @@ class HypothesisSubsetsTest {
   @Test
   void shared_witnesses_depend_only_on_the_terms_that_a_subformula_uses() {
     Expr other = Expr.variable(Sort.ATOM);
-    Expr twin = forall(other, exists(m, and(old.of(ballot.of(m)), eq(ballot.of(m), ballot.of(other)))));
+    Expr twin =
+        forall(other, exists(m, and(old.of(ballot.of(m)), eq(ballot.of(m), ballot.of(other)))));
     Hypotheses given = new Hypotheses(TRUE, TRUE, List.of(twin), List.of(), List.of());
 
     List<Expr> shared = SharedWitnesses.of(given).near();
