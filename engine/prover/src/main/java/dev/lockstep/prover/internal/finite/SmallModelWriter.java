@@ -97,6 +97,16 @@ final class SmallModelWriter {
               : 0;
       parameters.add(applied(name(parameter), Collections.nCopies(arity, "_")));
     }
+    if (definition.body() instanceof Term.Operation body && body.operator() == Operator.RECURSION) {
+      Term.Lambda recursion = (Term.Lambda) body.operands().getFirst();
+      String self = name(recursion.parameters().getFirst());
+      return "(LET RECURSIVE %s %s == %s IN %s)"
+          .formatted(
+              applied(self, Collections.nCopies(parameters.size(), "_")),
+              applied(self, parameters),
+              format(recursion.body()),
+              applied(self, arguments));
+    }
     if (name.matches("\\w+" + InfiniteSetNarrowing.SUFFIX)) {
       String copy = name + names++;
       define(applied(copy, parameters), format(definition.body()));
@@ -128,7 +138,7 @@ final class SmallModelWriter {
 
   private String operation(Term.Operation operation, List<String> x) {
     return switch (operation.operator()) {
-      case TRUE, FALSE, BOOLEAN, STRING, UNION, DOMAIN, UNCHANGED ->
+      case TRUE, FALSE, BOOLEAN, STRING, UNION, DOMAIN, UNCHANGED, ENABLED ->
           applied(operation.operator().name(), x);
       case NOT -> applied("~", x);
       case AND -> String.join(" /\\ ", x);
@@ -182,6 +192,7 @@ final class SmallModelWriter {
       case SELECT_SEQ -> applied("Small_S!SelectSeq", x);
       case FOLD_LEFT, FOLD_RIGHT -> fold(operation, x.get(1), x.get(3));
       case FOLD_SEQUENCE -> sequenceFold((Term.Lambda) operation.operands().getFirst(), x);
+      case RECURSION -> throw new IllegalArgumentException("a recursion is written by its call");
       case PRIME -> x.getFirst() + "'";
       case STEP_OR_STUTTER -> "[" + x.get(0) + "]_(" + x.get(1) + ")";
       case STEP_AND_CHANGE -> "<<" + x.get(0) + ">>_(" + x.get(1) + ")";

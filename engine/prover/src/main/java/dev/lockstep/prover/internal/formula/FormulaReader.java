@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.formula;
 
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
@@ -54,7 +55,7 @@ public final class FormulaReader {
       case Term.Local local ->
           Objects.requireNonNull(scope.get(local.parameter())).apply(all(local.arguments(), scope));
       case Term.Call call -> call(call, scope);
-      case Term.Operation one -> new Formula.Operation(one.operator(), all(one.operands(), scope));
+      case Term.Operation one when !TermSyntax.isBeyondSearch(one) -> new Formula.Operation(one.operator(), all(one.operands(), scope));
       case Term.Lambda lambda -> function(lambda, scope);
       case Term.Except except -> update(except, read(except.base(), scope), 0, scope);
       case Term.Binder binder -> binder(binder, scope);

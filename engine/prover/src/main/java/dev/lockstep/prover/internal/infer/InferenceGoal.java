@@ -84,7 +84,7 @@ record InferenceGoal(
     try {
       var unused = Proof.of(module.withTheorems(List.of(theorem.withFormula(alone))));
       return TermSyntax.isTemporal(claim)
-          && !TermSyntax.mentions(claim, Term.Unsupported.class::isInstance);
+          && !TermSyntax.mentions(claim, TermSyntax::isBeyondSearch);
     } catch (TranslationException liveness) {
       return false;
     }

@@ -151,7 +151,7 @@ public final class Candidates {
     return !TermSyntax.mentions(
         formula,
         part ->
-            part instanceof Term.Unsupported
+            TermSyntax.isBeyondSearch(part)
                 || (part instanceof Term.Variable variable
                     && !variables.contains(variable.name())));
   }

@@ -10,6 +10,7 @@ import dev.lockstep.prover.internal.smt.Expr;
 import dev.lockstep.prover.internal.smt.SchemaInstance;
 import dev.lockstep.prover.internal.symbolic.EvaluationScope;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.prover.internal.translation.Contracts;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.SymbolicConstants;
 import dev.lockstep.prover.internal.translation.SymbolicEvaluator;
@@ -39,6 +40,7 @@ public final class ProofObligations {
   private final Proof proof;
   private final EvaluationScope scope;
   private final SymbolicEvaluator constants;
+  private final Contracts contracts;
   private final TransitionSystem system;
   private final Expr assumptions;
   private final SymbolicConstants unknowns;
@@ -48,7 +50,9 @@ public final class ProofObligations {
 
   private ProofObligations(Proof proof, SymbolicConstants unknowns) {
     this.proof = proof;
-    this.constants = unknowns.evaluator();
+    this.contracts = Contracts.of(proof.module());
+    // The assumptions are translated without contracts, because the checks of contracts use them.
+    this.constants = unknowns.evaluator().using(contracts);
     this.scope = constants.scope();
     this.unknowns = unknowns;
     this.assumptions =
@@ -123,6 +127,12 @@ public final class ProofObligations {
       }
     }
     proof.sideLemmas().forEach(this::addObligations);
+    for (Contracts.Check check : contracts.checks()) {
+      addRequirements(
+          check.subject(),
+          new Hypotheses(assumptions, TRUE, check.near(), check.hinted(), List.of()),
+          check.requirements());
+    }
     all.removeIf(obligation -> obligation.goal().isTrue());
     List<SchemaInstance> instances = scope.schemaInstances();
     Set<Expr> lemmas =
@@ -312,6 +322,12 @@ public final class ProofObligations {
   private <T> T requireDefined(String subject, Hypotheses hypotheses, Supplier<T> evaluation) {
     List<EvaluationScope.Requirement> requirements = new ArrayList<>();
     T result = scope.checking(requirements, evaluation);
+    addRequirements(subject, hypotheses, requirements);
+    return result;
+  }
+
+  private void addRequirements(
+      String subject, Hypotheses hypotheses, List<EvaluationScope.Requirement> requirements) {
     requirements.forEach(
         one ->
             all.add(
@@ -322,7 +338,6 @@ public final class ProofObligations {
                     one.place(),
                     hypotheses,
                     one.formula())));
-    return result;
   }
 
   private Hypotheses hypotheses(Expr assumed, String subject, List<Invariant> usable) {

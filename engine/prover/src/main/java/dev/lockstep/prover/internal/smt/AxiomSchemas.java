@@ -183,6 +183,17 @@ public final class AxiomSchemas {
     return strength == Strength.ALL ? REMAINDERS + EXACT_REMAINDERS : REMAINDERS;
   }
 
+  /**
+   * Returns the declaration of {@code \div}. If quotients select pages, as in {@code f[k \div
+   * n][k]}, most attempts leave them uninterpreted, because their values rarely matter and each of
+   * them slows the arithmetic down.
+   */
+  static String ofQuotients(Strength strength, boolean selectPages) {
+    return selectPages && strength.compareTo(Strength.ALL) < 0
+        ? "(declare-fun quotient (Int Int) Int)\n"
+        : "(define-fun quotient ((a Int) (n Int)) Int (div a n))\n";
+  }
+
   static String ofSets(Sort sort, Strength strength) {
     String text =
         switch (strength) {

@@ -26,6 +26,7 @@ public final class SmtScript {
   private final Set<Expr> atoms = new LinkedHashSet<>();
   private final Set<Object> schemas = new HashSet<>();
   private int witnessCost;
+  private boolean hasPagedKeys;
   private final StringBuilder declarations = new StringBuilder();
   private final StringBuilder assertions = new StringBuilder();
 
@@ -112,6 +113,9 @@ public final class SmtScript {
     if (schemas.contains("isString")) {
       out.append("(declare-fun isString (Atom) Bool)\n");
     }
+    if (schemas.contains("quotient")) {
+      out.append(AxiomSchemas.ofQuotients(strength, hasPagedKeys));
+    }
     out.append(declarations);
     if (atoms.size() > 1) {
       out.append(
@@ -140,6 +144,7 @@ public final class SmtScript {
       case FORALL, EXISTS, LAMBDA -> binder(term, out);
       case TRIGGERED -> write(term.operand(0), out);
       default -> {
+        hasPagedKeys |= isPagedAccess(term);
         out.append(term.operands().isEmpty() ? "" : "(").append(operator(term));
         for (Expr operand : term.operands()) {
           write(operand, out.append(' '));
@@ -147,6 +152,13 @@ public final class SmtScript {
         out.append(term.operands().isEmpty() ? "" : ")");
       }
     }
+  }
+
+  /** Returns whether a term applies a function to a number and to a quotient of that number. */
+  private static boolean isPagedAccess(Expr term) {
+    return term.op() == Op.APPLY
+        && term.operands().stream()
+            .anyMatch(page -> page.op() == Op.DIV && term.operands().contains(page.operand(0)));
   }
 
   private String literal(Expr term) {
@@ -166,6 +178,10 @@ public final class SmtScript {
       case SCHEMA -> {
         schemas.add(term.label());
         yield term.label().toString();
+      }
+      case DIV -> {
+        schemas.add("quotient");
+        yield "quotient";
       }
       case EQ -> "=";
       case AT_MOST -> "<=";

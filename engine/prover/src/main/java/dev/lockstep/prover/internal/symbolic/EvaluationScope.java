@@ -11,6 +11,7 @@ import dev.lockstep.prover.internal.smt.Sort;
 import dev.lockstep.prover.internal.smt.Symbol;
 import dev.lockstep.tlc.internal.term.Term.Place;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public final class EvaluationScope {
 
   private final List<Expr> variables = new ArrayList<>();
   private final List<Expr> guards = new ArrayList<>();
+  private final BitSet hiddenGuards = new BitSet();
   private final Map<Object, Object> shared = new HashMap<>();
   private final List<SetValue> finiteConstants = new ArrayList<>();
   private final Set<SchemaInstance> schemaInstances = new LinkedHashSet<>();
@@ -117,6 +120,28 @@ public final class EvaluationScope {
     return collecting(null, evaluation);
   }
 
+  /**
+   * Runs an evaluation without collecting requirements, but collects them again whenever it calls
+   * the continuation {@code rest}. These requirements do not assume the guards of the evaluation,
+   * so they are small, and the same for all its cases.
+   */
+  public <A, T> T uncheckedUntil(Function<A, T> rest, Function<Function<A, T>, T> evaluation) {
+    Map<Expr, Requirement> outer = requirements;
+    int first = guards.size();
+    return unchecked(
+        () ->
+            evaluation.apply(
+                argument -> {
+                  int end = guards.size();
+                  hiddenGuards.set(first, end);
+                  try {
+                    return collecting(outer, () -> rest.apply(argument));
+                  } finally {
+                    hiddenGuards.clear(first, end);
+                  }
+                }));
+  }
+
   private <T> T collecting(@Nullable Map<Expr, Requirement> into, Supplier<T> evaluation) {
     Map<Expr, Requirement> before = requirements;
     requirements = into;
@@ -135,13 +160,25 @@ public final class EvaluationScope {
   public void require(String description, Supplier<Expr> condition) {
     Map<Expr, Requirement> found = requirements;
     if (found != null) {
-      Expr open = implies(and(guards), unchecked(condition));
+      List<Expr> assumed =
+          IntStream.range(0, guards.size())
+              .filter(i -> !hiddenGuards.get(i))
+              .mapToObj(guards::get)
+              .toList();
+      Expr open = implies(and(assumed), unchecked(condition));
       Expr closed =
           Quantifiers.forall(
               open.free().stream().filter(v -> !parameters.contains(v)).toList(), open);
       if (!closed.isTrue()) {
         found.putIfAbsent(closed, new Requirement(closed, description, place));
       }
+    }
+  }
+
+  /** Records a condition that must hold whatever the guards are, such as an invariant. */
+  public void requireAlways(String description, Expr condition) {
+    if (requirements != null) {
+      requirements.putIfAbsent(condition, new Requirement(condition, description, place));
     }
   }
 

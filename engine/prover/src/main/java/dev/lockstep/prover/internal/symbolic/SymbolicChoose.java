@@ -96,6 +96,21 @@ public final class SymbolicChoose {
     return and(Cardinalities.isSurelyFinite(scope, set), set.exists(x -> TRUE));
   }
 
+  /**
+   * Returns an element of a set that is an upper or a lower bound of some numbers, as {@code
+   * condition} says. It exists if the set contains the numbers, and these have a maximum and a
+   * minimum.
+   */
+  public static SymbolicValue boundOfNumbers(
+      EvaluationScope scope,
+      SetValue set,
+      Function<SymbolicValue, Expr> condition,
+      SetValue numbers) {
+    Expr hasExtremes =
+        and(numbers.finite(), numbers.exists(x -> TRUE), SymbolicSets.isSubset(numbers, set));
+    return choose(scope, set, condition, or(hasExtremes, set.exists(condition)));
+  }
+
   /** Returns the maximum or the minimum of a set of numbers. */
   public static SymbolicValue extreme(
       EvaluationScope scope,

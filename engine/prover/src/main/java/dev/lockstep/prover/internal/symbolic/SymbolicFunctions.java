@@ -2,7 +2,6 @@ package dev.lockstep.prover.internal.symbolic;
 
 import static dev.lockstep.prover.internal.smt.Arithmetic.ONE;
 import static dev.lockstep.prover.internal.smt.Logic.TRUE;
-import static dev.lockstep.prover.internal.smt.Logic.or;
 import static dev.lockstep.prover.internal.symbolic.SymbolicValue.Undefined.UNDEFINED;
 
 import dev.lockstep.prover.internal.smt.Expr;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Operations on symbolic functions, which include records and sequences. */
@@ -33,6 +31,11 @@ public final class SymbolicFunctions {
           either.condition(),
           of(scope, either.then(), at),
           of(scope, either.otherwise(), at));
+    }
+    if (domain instanceof FieldNames names) {
+      SortedMap<String, Guarded> fields = new TreeMap<>();
+      names.guards().forEach((name, has) -> fields.put(name, new Guarded(has, at.apply(text(name)))));
+      return new Fields(fields);
     }
     return domain instanceof SymbolicSets.Range range && range.low().equals(ONE)
         ? new Sequence(range.size(), i -> at.apply(SymbolicValue.of(i)))
@@ -122,22 +125,9 @@ public final class SymbolicFunctions {
                       ? sequence.at().apply(index.term())
                       : UNDEFINED);
       case Fields record -> {
-        Function<Function<SymbolicValue, Expr>, Expr> names =
-            test ->
-                or(
-                    record.fields().entrySet().stream()
-                        .map(
-                            field ->
-                                scope.andThen(
-                                    field.getValue().guard(),
-                                    () -> test.apply(text(field.getKey()))))
-                        .toList());
-        yield new Mapping(
-            new SymbolicSets.Defined(
-                names,
-                key -> names.apply(name -> SymbolicValues.equal(scope, key, name)),
-                () -> TRUE),
-            key -> field(scope, record, key));
+        SortedMap<String, Expr> names = new TreeMap<>();
+        record.fields().forEach((name, field) -> names.put(name, field.guard()));
+        yield new Mapping(new FieldNames(scope, names), key -> field(scope, record, key));
       }
       default -> (Mapping) function;
     };
@@ -161,7 +151,7 @@ public final class SymbolicFunctions {
     return result;
   }
 
-  private static SymbolicValue text(String name) {
+  static SymbolicValue text(String name) {
     return SymbolicValue.of(Expr.atom(name));
   }
 }

@@ -201,6 +201,9 @@ public final class SymbolicSets {
   }
 
   public static SetValue cup(SetValue a, SetValue b) {
+    if (a instanceof FieldNames x && b instanceof FieldNames y) {
+      return x.cup(y);
+    }
     return new Defined(
         test -> or(a.exists(test), b.exists(test)),
         value -> or(a.contains(value), b.contains(value)),

@@ -144,6 +144,7 @@ enum TriggerStrategy {
     boolean arithmetic = term.op() == Op.SUM || term.op() == Op.TIMES;
     return (term.operands().isEmpty()
             || term.isApplication()
+            || term.op() == Op.DIV
             || (arithmetic && Collections.disjoint(term.free(), variables)))
         && term.operands().stream().allMatch(operand -> isMatchable(operand, variables));
   }

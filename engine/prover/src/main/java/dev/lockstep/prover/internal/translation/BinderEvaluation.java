@@ -18,11 +18,13 @@ import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Parameter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The symbolic evaluation of a quantifier, a set comprehension, a function constructor or a {@code
@@ -117,7 +119,7 @@ final class BinderEvaluation {
               && union.operator() == Operator.CUP
               && union.operands().stream().anyMatch(isCompared)
           ? SymbolicChoose.bound(scope, set, condition)
-          : SymbolicChoose.any(scope, set, condition);
+          : bounded(all, x).map(numbers -> SymbolicChoose.boundOfNumbers(scope, set, condition, numbers)).orElseGet(() -> SymbolicChoose.any(scope, set, condition));
     }
     BiFunction<SymbolicValue, SymbolicValue, Expr> above =
         (a, b) ->
@@ -132,6 +134,24 @@ final class BinderEvaluation {
     return ofNumbers
         ? SymbolicChoose.extreme(scope, set, above)
         : SymbolicChoose.greatest(scope, set, above, byNumber);
+  }
+
+  /** Returns {@code {e : y \in S}} if a formula is {@code \A y \in S : x >= e}, or its mirror image. */
+  private Optional<SetValue> bounded(Term.Binder all, Parameter x) {
+    if (!(all.body() instanceof Term.Operation order)
+        || !ORDERS.contains(order.operator())
+        || TermSyntax.uses(all.bounds().getFirst().set(), x)) {
+      return Optional.empty();
+    }
+    return Stream.of(order.operands(), order.operands().reversed())
+        .filter(
+            sides ->
+                sides.getFirst() instanceof Term.Local name
+                    && name.parameter().equals(x)
+                    && !TermSyntax.uses(sides.getLast(), x))
+        .map(sides -> new Term.Binder(Term.Binder.Kind.MAP, all.bounds(), sides.getLast(), all.place()))
+        .map(numbers -> scope.unchecked(() -> evaluator.set(new TermClosure(numbers, outer))))
+        .findFirst();
   }
 
   /** Rewrites {@code ~\E y \in S : P} as {@code \A y \in S : ~P}. Other terms are unchanged. */

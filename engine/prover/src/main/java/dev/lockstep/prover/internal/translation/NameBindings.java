@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.translation;
 
 import dev.lockstep.prover.internal.symbolic.SymbolicValue;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Parameter;
 import java.util.HashMap;
@@ -64,7 +65,40 @@ final class NameBindings {
 
   private record InState(SymbolicEvaluator state, SymbolicValue value) {}
 
+  /** Binds the parameters of a definition with a contract to the values of their arguments. */
+  static NameBindings ofContract(
+      SymbolicEvaluator state, Definition definition, List<SymbolicValue> arguments) {
+    return NONE.with(
+        definition.parameters(),
+        arguments.stream().map(value -> new Passed(state.state(), value)).toList());
+  }
+
+  private record Passed(Map<String, SymbolicValue> state, SymbolicValue value) {}
+
+  /** Binds the name that stands for a recursive definition in its own body. */
+  NameBindings withRecursion(Parameter self, RecursiveCall call) {
+    return with(List.of(self), List.of(call));
+  }
+
+  /** Gives the value of a recursive call. */
+  interface RecursiveCall {
+    SymbolicValue value(SymbolicEvaluator caller, List<SymbolicValue> arguments);
+  }
+
+  Optional<RecursiveCall> recursion(Parameter name) {
+    return meanings.get(name) instanceof RecursiveCall call ? Optional.of(call) : Optional.empty();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Symbolic states can only be compared by identity.
   SymbolicValue value(Parameter name, SymbolicEvaluator state) {
+    if (meanings.get(name) instanceof Passed passed) {
+      if (passed.state() != state.state()) {
+        throw new TranslationException(
+            state.scope().place(),
+            "a definition with a contract may not prime its parameter " + name.name() + ".");
+      }
+      return passed.value();
+    }
     if (meanings.get(name) instanceof InState bound) {
       if (!bound.state().equals(state)) {
         throw new TranslationException(

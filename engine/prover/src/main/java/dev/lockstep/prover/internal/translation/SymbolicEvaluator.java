@@ -51,6 +51,7 @@ public final class SymbolicEvaluator {
   private final EvaluationScope scope;
   private final Function<String, SymbolicValue> constants;
   private final Map<Definition, SymbolicValue> modelValues;
+  private final Contracts contracts;
   private final Map<String, SymbolicValue> state;
   private final @Nullable SymbolicEvaluator next;
   private final IdentityHashMap<TermClosure, SymbolicValue> arguments = new IdentityHashMap<>();
@@ -63,30 +64,41 @@ public final class SymbolicEvaluator {
 
   /** Creates an evaluator for constant terms. */
   public SymbolicEvaluator(EvaluationScope scope, Function<String, SymbolicValue> constants) {
-    this(scope, constants, new HashMap<>(), Map.of(), null);
+    this(scope, constants, new HashMap<>(), Contracts.none(), Map.of(), null);
   }
 
   private SymbolicEvaluator(
       EvaluationScope scope,
       Function<String, SymbolicValue> constants,
       Map<Definition, SymbolicValue> modelValues,
+      Contracts contracts,
       Map<String, SymbolicValue> state,
       @Nullable SymbolicEvaluator next) {
     this.scope = scope;
     this.constants = constants;
     this.modelValues = modelValues;
+    this.contracts = contracts;
     this.state = state;
     this.next = next;
   }
 
+  /** Returns an evaluator for the same state that uses contracts, which the caller must check. */
+  public SymbolicEvaluator using(Contracts given) {
+    return new SymbolicEvaluator(scope, constants, modelValues, given, state, null);
+  }
+
+  Contracts contracts() {
+    return contracts;
+  }
+
   /** Returns an evaluator for the given state. */
   public SymbolicEvaluator inState(Map<String, SymbolicValue> variables) {
-    return new SymbolicEvaluator(scope, constants, modelValues, variables, null);
+    return new SymbolicEvaluator(scope, constants, modelValues, contracts, variables, null);
   }
 
   /** Returns an evaluator for the step from this evaluator's state to the given state. */
   public SymbolicEvaluator inStepTo(Map<String, SymbolicValue> variables) {
-    return new SymbolicEvaluator(scope, constants, modelValues, state, inState(variables));
+    return new SymbolicEvaluator(scope, constants, modelValues, contracts, state, inState(variables));
   }
 
   /**
@@ -165,6 +177,15 @@ public final class SymbolicEvaluator {
           when local.parameter().name().equals("@") && !updates.contains(local.parameter()) ->
           throw new TranslationException(
               local.place(), "a primed @ is not supported. Write out what it stands for.");
+      case Term.Local local when closure.bindings().recursion(local.parameter()).isPresent() ->
+          scope.at(
+              local.place(),
+              () ->
+                  closure
+                      .bindings()
+                      .recursion(local.parameter())
+                      .orElseThrow()
+                      .value(this, closure.operands().stream().map(this::value).toList()));
       case Term.Local local ->
           closure
               .expand()
@@ -195,13 +216,19 @@ public final class SymbolicEvaluator {
   }
 
   private SymbolicValue call(Term.Call call, TermClosure closure) {
-    SymbolicValue value = value(closure.expand().orElseThrow());
+    SymbolicValue value =
+        contracts
+            .of(call)
+            .filter(contract -> !contract.isAction())
+            .map(contract -> contracts.value(contract, this, closure))
+            .orElseGet(() -> value(closure.expand().orElseThrow()));
     // Name a set such as "the values that have a quorum", because its formula is too large to
     // repeat.
     return value instanceof SetValue set
             && call.arguments().isEmpty()
             && TermSyntax.uses(call, Set.of(Operator.CARDINALITY))
             && !TermSyntax.isConstant(call)
+            && !TermSyntax.mentions(call, part -> contracts.of(part).isPresent())
         ? NamedPredicates.name(scope, call.definition().name(), set)
         : NamedNumbers.name(scope, call.definition().name(), value);
   }
@@ -263,6 +290,10 @@ public final class SymbolicEvaluator {
           SymbolicValue.of(
               not(scope.andThen(formula(operands.get(0)), () -> not(formula(operands.get(1))))));
       case IF, CASE -> conditional(arms(operands));
+      case ENABLED -> SymbolicValue.of(TransitionSplitter.enabled(inState(state), operands.get(0)));
+      case RECURSION ->
+          throw new TranslationException(
+              scope.place(), "this recursive operator cannot be used here.");
       case PRIME -> primed(operands.get(0));
       case UNCHANGED -> SymbolicValue.of(unchanged(operands.get(0)));
       case STEP_OR_STUTTER ->

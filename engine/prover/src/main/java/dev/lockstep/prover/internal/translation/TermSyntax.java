@@ -65,8 +65,32 @@ public final class TermSyntax {
     return uses(term, TEMPORAL);
   }
 
+  /** Returns whether a term refers to the next state. The primes under {@code ENABLED} do not. */
   public static boolean isAction(Term term) {
-    return uses(term, PRIMING);
+    return isAction(term, new HashSet<>());
+  }
+
+  private static boolean isAction(Term term, Set<Definition> seen) {
+    if (term instanceof Term.Operation operation) {
+      if (operation.operator() == Operator.ENABLED) {
+        return false;
+      }
+      if (PRIMING.contains(operation.operator())) {
+        return true;
+      }
+    }
+    return parts(term).stream().anyMatch(part -> isAction(part, seen))
+        || (term instanceof Term.Call call
+            && seen.add(call.definition())
+            && isAction(call.definition().body(), seen));
+  }
+
+  /** Returns whether the searches for lemmas cannot handle the construct at the root of a term. */
+  public static boolean isBeyondSearch(Term term) {
+    return term instanceof Term.Unsupported
+        || (term instanceof Term.Operation operation
+            && (operation.operator() == Operator.ENABLED
+                || operation.operator() == Operator.RECURSION));
   }
 
   public static boolean isConstant(Term term) {

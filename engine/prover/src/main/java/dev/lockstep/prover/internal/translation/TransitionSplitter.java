@@ -2,6 +2,10 @@ package dev.lockstep.prover.internal.translation;
 
 import static dev.lockstep.prover.internal.smt.Logic.FALSE;
 import static dev.lockstep.prover.internal.smt.Logic.and;
+import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.implies;
+import static dev.lockstep.prover.internal.smt.Logic.not;
+import static dev.lockstep.prover.internal.smt.Logic.or;
 
 import dev.lockstep.prover.internal.smt.Expr;
 import dev.lockstep.prover.internal.symbolic.EvaluationScope;
@@ -19,12 +23,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Splits an action or an initial condition into cases, as TLC does. Each case computes the next
  * state explicitly. That state is then substituted into the invariants, so the solver never sees
- * equations between sets or functions.
+ * equations between sets or functions. The same cases decide {@code ENABLED}: the methods that split
+ * a formula return the condition under which some case applies and satisfies a continuation.
  */
 public final class TransitionSplitter {
   private static final int MAX_CASES = 2_000;
@@ -50,7 +55,11 @@ public final class TransitionSplitter {
   private final EvaluationScope scope;
   private final boolean initial;
 
-  private TransitionSplitter(SymbolicEvaluator before, boolean initial) {
+  /** Whether the cases must allow exactly the steps of the action, and not possibly more. */
+  private final boolean exact;
+
+  private TransitionSplitter(SymbolicEvaluator before, boolean initial, boolean exact) {
+    this.exact = exact;
     this.before = before;
     this.scope = before.scope();
     this.initial = initial;
@@ -75,7 +84,7 @@ public final class TransitionSplitter {
             conjuncts.getFirst().place(),
             !initial,
             Map.of());
-    new TransitionSplitter(before, initial)
+    new TransitionSplitter(before, initial, false)
         .splitConjuncts(
             conjuncts.stream().map(TermClosure::of).toList(),
             start,
@@ -105,18 +114,25 @@ public final class TransitionSplitter {
                       scope.variables(),
                       and(scope.guards()),
                       end.state()));
+              return FALSE;
             });
     found.removeIf(transition -> transition.guard().isFalse());
     return found;
   }
 
-  private void splitConjuncts(
-      List<TermClosure> conjuncts, PartialTransition partial, Consumer<PartialTransition> then) {
+  /** Returns {@code ENABLED action}. A variable that a case does not assign may take any value. */
+  static Expr enabled(SymbolicEvaluator state, TermClosure action) {
+    PartialTransition start = new PartialTransition("", action.term().place(), false, Map.of());
+    return new TransitionSplitter(state, false, true).split(action, start, end -> TRUE);
+  }
+
+  private Expr splitConjuncts(
+      List<TermClosure> conjuncts, PartialTransition partial, Function<PartialTransition, Expr> then) {
     if (conjuncts.isEmpty()) {
-      then.accept(partial);
-    } else {
+      return then.apply(partial);
+    }
       TermClosure first = conjuncts.getFirst();
-      split(
+      return split(
           first,
           partial,
           next ->
@@ -124,25 +140,32 @@ public final class TransitionSplitter {
                   conjuncts.subList(1, conjuncts.size()),
                   mayAssign(first) ? next.named() : next,
                   then));
-    }
   }
 
-  private void split(
-      TermClosure formula, PartialTransition partial, Consumer<PartialTransition> then) {
+  private Expr split(
+      TermClosure formula, PartialTransition partial, Function<PartialTransition, Expr> then) {
+    Optional<Contract> contract = before.contracts().of(formula.term());
     Optional<TermClosure> expanded = formula.expand();
-    if (expanded.isPresent()) {
-      split(
-          expanded.get(),
+    if (expanded.isPresent() && contract.map(Contract::isAction).orElse(true)) {
+      PartialTransition inner =
           formula.term() instanceof Term.Call call && partial.naming() && mayAssign(formula)
               ? enter(call.definition(), partial)
-              : partial,
-          then);
-    } else if (formula.is(Operator.AND)) {
-      splitConjuncts(formula.operands(), partial, then);
-    } else if (!mayAssign(formula)
-        || !scope.at(formula.term().place(), () -> branch(formula, partial, then))) {
-      assume(evaluator(partial).formula(formula), () -> then.accept(partial));
+              : partial;
+      if (contract.isEmpty()) {
+        return split(expanded.get(), inner, then);
+      }
+      TermClosure body = before.contracts().body(contract.get(), evaluator(partial), formula);
+      return scope.uncheckedUntil(then, rest -> split(body, inner, rest));
     }
+    if (formula.is(Operator.AND)) {
+      return splitConjuncts(formula.operands(), partial, then);
+    }
+    Optional<Expr> branches =
+        mayAssign(formula)
+            ? scope.at(formula.term().place(), () -> branch(formula, partial, then))
+            : Optional.empty();
+    return branches.orElseGet(
+        () -> scope.andThen(evaluator(partial).formula(formula), () -> then.apply(partial)));
   }
 
   /**
@@ -163,44 +186,54 @@ public final class TransitionSplitter {
   }
 
   /**
-   * Branches on a formula, or treats it as an assignment. Returns false if the formula is only a
-   * condition.
+   * Branches on a formula, or treats it as an assignment. The result is empty if the formula is
+   * only a condition.
    */
-  private boolean branch(
-      TermClosure formula, PartialTransition partial, Consumer<PartialTransition> then) {
+  private Optional<Expr> branch(
+      TermClosure formula, PartialTransition partial, Function<PartialTransition, Expr> then) {
     SymbolicEvaluator evaluator = evaluator(partial);
+    Function<TermClosure, Expr> split = part -> split(part, partial, then);
     if (formula.term() instanceof Term.Binder binder && binder.kind() == Term.Binder.Kind.EXISTS) {
-      new BinderEvaluation(evaluator, binder, formula.bindings())
-          .exists(
-              body -> {
-                split(body, partial, then);
-                return FALSE;
-              });
-    } else if (formula.is(Operator.OR)) {
-      formula.operands().forEach(alternative -> split(alternative, partial, then));
-    } else if (formula.is(Operator.IF) || formula.is(Operator.CASE)) {
-      evaluator
-          .arms(formula.operands())
-          .forEach(arm -> assume(arm.guard(), () -> split(arm.body(), partial, then)));
-    } else if (formula.is(Operator.UNCHANGED) && !initial) {
-      keep(formula.operand(0).flatten(Operator.TUPLE), partial, then);
-    } else {
-      return assign(formula, partial, then);
+      return Optional.of(new BinderEvaluation(evaluator, binder, formula.bindings()).exists(split));
     }
-    return true;
+    if (formula.is(Operator.OR)) {
+      return Optional.of(or(formula.operands().stream().map(split).toList()));
+    }
+    if (formula.is(Operator.IF) || formula.is(Operator.CASE)) {
+      return Optional.of(splitArms(evaluator.arms(formula.operands()), split));
+    }
+    if (formula.is(Operator.UNCHANGED) && !initial) {
+      return Optional.of(keep(formula.operand(0).flatten(Operator.TUPLE), partial, then));
+    }
+    return assign(formula, partial, then);
   }
 
-  private boolean assign(
-      TermClosure formula, PartialTransition partial, Consumer<PartialTransition> then) {
+  private Expr splitArms(List<SymbolicEvaluator.Arm> arms, Function<TermClosure, Expr> split) {
+    List<Expr> parts = new ArrayList<>();
+    List<Expr> earlier = new ArrayList<>();
+    for (SymbolicEvaluator.Arm arm : arms) {
+      Expr rest = scope.within(List.of(), arm.guard(), () -> split.apply(arm.body()));
+      if (exact) {
+        // If several arms apply, TLA+ does not say which of them counts.
+        scope.require("only one arm of the CASE applies", () -> not(and(arm.guard(), or(earlier))));
+        earlier.add(arm.guard());
+        parts.add(implies(arm.guard(), rest));
+      }
+    }
+    return exact ? and(parts) : FALSE;
+  }
+
+  private Optional<Expr> assign(
+      TermClosure formula, PartialTransition partial, Function<PartialTransition, Expr> then) {
     if (!formula.is(Operator.EQUAL) && !formula.is(Operator.IN) && !formula.is(Operator.SUBSETEQ)) {
-      return false;
+      return Optional.empty();
     }
     TermClosure target = formula.operand(0).unfold();
     if (initial == target.is(Operator.PRIME)
         || !((initial ? target : target.operand(0).unfold()).term()
             instanceof Term.Variable variable)
         || partial.state().containsKey(variable.name())) {
-      return false;
+      return Optional.empty();
     }
     SymbolicEvaluator evaluator = evaluator(partial);
     TermClosure source = formula.operand(1);
@@ -210,12 +243,11 @@ public final class TransitionSplitter {
             : formula.is(Operator.IN)
                 ? evaluator.set(source)
                 : TypeSets.subsets(scope, evaluator.set(source));
-    values.forEach(value -> then.accept(partial.with(variable.name(), value)));
-    return true;
+    return Optional.of(values.exists(value -> then.apply(partial.with(variable.name(), value))));
   }
 
-  private void keep(
-      List<TermClosure> kept, PartialTransition partial, Consumer<PartialTransition> then) {
+  private Expr keep(
+      List<TermClosure> kept, PartialTransition partial, Function<PartialTransition, Expr> then) {
     PartialTransition next = partial;
     List<Expr> conditions = new ArrayList<>();
     for (TermClosure one : kept) {
@@ -227,16 +259,7 @@ public final class TransitionSplitter {
       }
     }
     PartialTransition result = next;
-    assume(and(conditions), () -> then.accept(result));
-  }
-
-  private void assume(Expr condition, Runnable rest) {
-    scope.andThen(
-        condition,
-        () -> {
-          rest.run();
-          return FALSE;
-        });
+    return scope.andThen(and(conditions), () -> then.apply(result));
   }
 
   private boolean mayAssign(TermClosure formula) {

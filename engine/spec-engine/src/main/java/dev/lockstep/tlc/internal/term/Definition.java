@@ -3,7 +3,7 @@ package dev.lockstep.tlc.internal.term;
 import java.util.List;
 
 /**
- * A non-recursive definition of an operator. Definitions are compared by identity. Instances are
+ * A definition of an operator. Its body never calls it; see {@link Operator#RECURSION}. Definitions are compared by identity. Instances are
  * immutable and thread-safe.
  */
 public final class Definition {

@@ -88,6 +88,13 @@ public enum Operator {
    * s}. The first is a {@link Term.Lambda}. The value is {@code step(s[n], ... step(s[1], base))}.
    */
   FOLD_SEQUENCE,
+  /**
+   * The whole body of a recursive definition that is not a fold. The operand is a {@link
+   * Term.Lambda}, whose only parameter stands for the definition itself.
+   */
+  RECURSION,
+  /** {@code ENABLED A}, written in the root module or in a module that it extends. */
+  ENABLED,
   PRIME,
   UNCHANGED,
   /** {@code [A]_v}. */

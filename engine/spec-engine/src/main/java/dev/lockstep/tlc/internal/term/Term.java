@@ -84,8 +84,8 @@ public sealed interface Term {
   record Bound(List<Parameter> names, boolean tuple, Term set) {}
 
   /**
-   * An expression that cannot be represented as a term, such as a recursion, {@code ENABLED} or an
-   * unbounded quantifier.
+   * An expression that cannot be represented as a term, such as a mutual recursion or an unbounded
+   * quantifier.
    *
    * @param description a noun phrase that describes it in messages, such as "the recursive operator
    *     Sum"

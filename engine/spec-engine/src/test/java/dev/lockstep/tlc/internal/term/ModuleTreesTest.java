@@ -59,7 +59,7 @@ class ModuleTreesTest {
           (CHOOSE <<a>> : a \\notin x); <CHOOSE without a set>
           {2 ^ x, PrintT(1), RandomElement(x)}; SET(<the operator ^>, <the operator PrintT>, <the operator RandomElement>)
           {FoldLeft(+, 0, x), SetToSeq(x)}; SET(<the operator FoldLeft>, <the operator SetToSeq>)
-          {ENABLED (x'), 1.5, \\E a : a}; SET(<the operator ENABLED>, <the real number 1.5>, <a quantifier without a set>)
+          {ENABLED (x'), 1.5, \\E a : a}; SET(ENABLED(PRIME(x)), <the real number 1.5>, <a quantifier without a set>)
           LET RECURSIVE F(_) F(a) == F(a) IN F(1); <the recursive operator F>
           LET f[a \\in x] == f[a] IN f; <the recursive function f>
           LET f[a \\in x] == DOMAIN f IN f; <the recursive function f>

@@ -108,6 +108,12 @@ final class SymbolTranslator {
         || symbol instanceof ThmOrAssumpDefNode) {
       return call(symbol, withInstanceArguments(arguments, scope, place), scope, place);
     }
+    if (SanyNodes.name(symbol).equals("ENABLED")) {
+      // In an instance, ENABLED binds the primed variables before they are replaced.
+      return scope.substitutes.isEmpty()
+          ? new Term.Operation(Operator.ENABLED, arguments, place)
+          : expressions.unsupported("ENABLED in an instantiated module", place);
+    }
     Operator operator = OperatorNames.ofLanguage(SanyNodes.name(symbol));
     return operator == null
         ? expressions.unsupported("the operator " + SanyNodes.name(symbol), place)
@@ -282,8 +288,11 @@ final class SymbolTranslator {
         .formatted(isRecursiveFunction(source) ? "function" : "operator", SanyNodes.name(source));
   }
 
-  /** Translates the body of a recursive definition, which is unsupported unless it is a fold. */
-  private Term recursiveBody(SymbolNode source, InstanceScope scope) {
+  /**
+   * Translates the body of a recursive definition. It is unsupported unless it is a fold, or the
+   * root module gives it a decreasing measure.
+   */
+  private Term recursiveBody(SymbolNode source, String name, InstanceScope scope) {
     Optional<Term> fold;
     if (isRecursiveFunction(source)) {
       OpApplNode function = (OpApplNode) SanyNodes.body(source);
@@ -297,16 +306,26 @@ final class SymbolTranslator {
     } else {
       Parameter self = expressions.fresh(SanyNodes.name(source));
       scope.recursions.put(source, self);
+      List<Parameter> parameters = expressions.declare(SanyNodes.parameters(source), scope);
+      Term body = expressions.term(SanyNodes.body(source), scope);
       fold =
-          RecursiveFolds.ofOperator(
-              self,
-              expressions.declare(SanyNodes.parameters(source), scope),
-              expressions.term(SanyNodes.body(source), scope),
-              expressions::fresh);
+          hasMeasure(source, name, scope)
+              ? Optional.of(
+                  new Term.Operation(
+                      Operator.RECURSION,
+                      List.of(new Term.Lambda(List.of(self), body, body.place())),
+                      body.place()))
+              : RecursiveFolds.ofOperator(self, parameters, body, expressions::fresh);
     }
     scope.recursions.remove(source);
     return fold.orElseGet(
         () -> expressions.unsupported(describeRecursion(source), SanyNodes.place(source)));
+  }
+
+  private boolean hasMeasure(SymbolNode source, String name, InstanceScope scope) {
+    return !expressions.isLocal(source)
+        && scope.instanceParameters.isEmpty()
+        && rootNames.containsValue(name.replace("!", "") + "Decreases");
   }
 
   private Definition unfold(SymbolNode source, InstanceScope scope) {
@@ -326,7 +345,7 @@ final class SymbolTranslator {
             name,
             parameters,
             isRecursive(source)
-                ? recursiveBody(source, scope)
+                ? recursiveBody(source, name, scope)
                 : expressions.term(SanyNodes.body(source), scope));
     if (expressions.unsupportedCount() > before) {
       withUnsupported.add(definition);
