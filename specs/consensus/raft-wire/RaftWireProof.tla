@@ -2,8 +2,8 @@
 (***************************************************************************)
 (* Proof that RaftPromises implements ReplicatedLog, for any number of     *)
 (* servers, terms and entries.  The claim that RaftWire implements         *)
-(* RaftPromises is model checked but not proved, because the prover cannot *)
-(* handle RaftWire's recursive operator TermAt.                            *)
+(* RaftPromises is model checked but not proved.  RaftOnWireProof proves   *)
+(* that Raft implements RaftWire.                                          *)
 (***************************************************************************)
 EXTENDS RaftPromises
 

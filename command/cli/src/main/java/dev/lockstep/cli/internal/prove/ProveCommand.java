@@ -169,6 +169,10 @@ public final class ProveCommand implements Callable<Integer> {
         for (Protocol protocol : chosen(catalog)) {
           try (SpecFiles files = catalog.extract(protocol)) {
             prove(protocol.name(), ProofSource.of(files), solving, interruption);
+            Optional<ProofSource> onWire = ProofSource.onWire(files);
+            if (onWire.isPresent()) {
+              prove(onWire.get().spec().module(), onWire.get(), solving, interruption);
+            }
           }
         }
       }

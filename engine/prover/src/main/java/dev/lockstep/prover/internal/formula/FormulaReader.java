@@ -55,7 +55,8 @@ public final class FormulaReader {
       case Term.Local local ->
           Objects.requireNonNull(scope.get(local.parameter())).apply(all(local.arguments(), scope));
       case Term.Call call -> call(call, scope);
-      case Term.Operation one when !TermSyntax.isBeyondSearch(one) -> new Formula.Operation(one.operator(), all(one.operands(), scope));
+      case Term.Operation one when !TermSyntax.isBeyondSearch(one) ->
+          new Formula.Operation(one.operator(), all(one.operands(), scope));
       case Term.Lambda lambda -> function(lambda, scope);
       case Term.Except except -> update(except, read(except.base(), scope), 0, scope);
       case Term.Binder binder -> binder(binder, scope);

@@ -299,7 +299,7 @@ public final class ProofRun {
         .forEach((source.protocolSpec().isPresent() ? notes : warnings)::add);
     source
         .protocolSpec()
-        .filter(spec -> !isAbout(proof, spec))
+        .filter(spec -> !source.isOnWire() && !isAbout(proof, spec))
         .ifPresent(
             spec ->
                 notes.add(

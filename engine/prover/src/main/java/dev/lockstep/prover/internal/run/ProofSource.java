@@ -34,6 +34,7 @@ public record ProofSource(
     Map<String, String> overrides,
     Optional<String> protocolSpec,
     List<String> invariants) {
+  private static final String ON_WIRE = "OnWireProof";
 
   /** Creates the source of a user's own proof. */
   public ProofSource(SpecSource spec, Map<String, String> overrides) {
@@ -47,17 +48,42 @@ public record ProofSource(
 
   /** Returns the source of a protocol's proof. The protocol must have a proof. */
   public static ProofSource of(SpecFiles files) throws IOException {
-    String module = files.protocol().proofModule();
-    Path config = files.directory().resolve(module + ".cfg");
     return new ProofSource(
-        new SpecSource(
-            module,
-            List.of(files.directory()),
-            module + ".cfg",
-            Files.exists(config) ? SpecSource.text(config) : ""),
+        specSource(files, files.protocol().proofModule()),
         files.protocol().substitutions(),
         Optional.of(files.protocol().spec()),
         List.of());
+  }
+
+  /**
+   * Returns the source of the proof that a protocol sends only what its wire spec allows, if the
+   * wire spec {@code XWire} has a module {@code XOnWireProof}. That proof is about the steps of the
+   * other protocol, so its own configuration supplies the overrides.
+   */
+  public static Optional<ProofSource> onWire(SpecFiles files) throws IOException, SpecException {
+    String spec = files.protocol().spec();
+    String module = spec.replaceFirst("Wire$", "") + ON_WIRE;
+    if (!spec.endsWith("Wire") || !Files.exists(files.directory().resolve(module + ".tla"))) {
+      return Optional.empty();
+    }
+    SpecSource source = specSource(files, module);
+    return Optional.of(
+        new ProofSource(
+            source, Configuration.of(source).replacements(), Optional.of(spec), List.of()));
+  }
+
+  /** Returns whether this is the second proof of a wire spec, which is about another protocol. */
+  boolean isOnWire() {
+    return protocolSpec.isPresent() && spec.module().endsWith(ON_WIRE);
+  }
+
+  private static SpecSource specSource(SpecFiles files, String module) throws IOException {
+    Path config = files.directory().resolve(module + ".cfg");
+    return new SpecSource(
+        module,
+        List.of(files.directory()),
+        module + ".cfg",
+        Files.exists(config) ? SpecSource.text(config) : "");
   }
 
   /**

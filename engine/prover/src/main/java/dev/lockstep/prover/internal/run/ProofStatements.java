@@ -7,6 +7,7 @@ import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.SideLemma;
+import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.proof.Theorem;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.SpecException;
@@ -41,7 +42,11 @@ public final class ProofStatements {
             .filter(one -> !one.isOnlyOfProblem(files.protocol()))
             .map(Breakable::property)
             .toList();
-    List<ProofSummary.Statement> theorems = theorems(proof, checked);
+    List<ProofSummary.Statement> theorems = new ArrayList<>(theorems(proof, checked));
+    Optional<ProofSource> onWire = ProofSource.onWire(files);
+    if (onWire.isPresent()) {
+      theorems.addAll(theoremsOfOtherSpec(onWire.get(), checked));
+    }
     ProofSummary summary =
         new ProofSummary(
             proof.specifications().getFirst().name(),
@@ -51,6 +56,27 @@ public final class ProofStatements {
                 .filter(name -> theorems.stream().noneMatch(one -> one.properties().contains(name)))
                 .toList());
     return new PinnedProof(summary, Optional.of(proof.specifications().getFirst().module()));
+  }
+
+  /**
+   * Returns the checked properties that a proof about another spec concludes. That spec and the
+   * proof's overrides count as premises.
+   */
+  private static List<ProofSummary.Statement> theoremsOfOtherSpec(
+      ProofSource source, List<String> checked) throws SpecException {
+    Proof proof = source.parse();
+    Specification spec = proof.specifications().getFirst();
+    List<ProofSummary.Statement> all = new ArrayList<>();
+    for (ProofSummary.Statement theorem : theorems(proof)) {
+      List<String> properties = theorem.properties().stream().filter(checked::contains).toList();
+      List<String> premises = new ArrayList<>(List.of(spec.module() + "!" + spec.name()));
+      premises.addAll(theorem.premises());
+      source.overrides().forEach((name, other) -> premises.add(name + " <- " + other));
+      if (!properties.isEmpty()) {
+        all.add(new ProofSummary.Statement(properties, premises));
+      }
+    }
+    return all;
   }
 
   /** Returns the conclusions of the theorems as they are written. */

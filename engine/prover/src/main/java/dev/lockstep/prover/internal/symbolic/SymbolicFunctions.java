@@ -34,7 +34,9 @@ public final class SymbolicFunctions {
     }
     if (domain instanceof FieldNames names) {
       SortedMap<String, Guarded> fields = new TreeMap<>();
-      names.guards().forEach((name, has) -> fields.put(name, new Guarded(has, at.apply(text(name)))));
+      names
+          .guards()
+          .forEach((name, has) -> fields.put(name, new Guarded(has, at.apply(text(name)))));
       return new Fields(fields);
     }
     return domain instanceof SymbolicSets.Range range && range.low().equals(ONE)

@@ -119,7 +119,9 @@ final class BinderEvaluation {
               && union.operator() == Operator.CUP
               && union.operands().stream().anyMatch(isCompared)
           ? SymbolicChoose.bound(scope, set, condition)
-          : bounded(all, x).map(numbers -> SymbolicChoose.boundOfNumbers(scope, set, condition, numbers)).orElseGet(() -> SymbolicChoose.any(scope, set, condition));
+          : bounded(all, x)
+              .map(numbers -> SymbolicChoose.boundOfNumbers(scope, set, condition, numbers))
+              .orElseGet(() -> SymbolicChoose.any(scope, set, condition));
     }
     BiFunction<SymbolicValue, SymbolicValue, Expr> above =
         (a, b) ->
@@ -136,7 +138,9 @@ final class BinderEvaluation {
         : SymbolicChoose.greatest(scope, set, above, byNumber);
   }
 
-  /** Returns {@code {e : y \in S}} if a formula is {@code \A y \in S : x >= e}, or its mirror image. */
+  /**
+   * Returns {@code {e : y \in S}} if a formula is {@code \A y \in S : x >= e}, or its mirror image.
+   */
   private Optional<SetValue> bounded(Term.Binder all, Parameter x) {
     if (!(all.body() instanceof Term.Operation order)
         || !ORDERS.contains(order.operator())
@@ -149,7 +153,9 @@ final class BinderEvaluation {
                 sides.getFirst() instanceof Term.Local name
                     && name.parameter().equals(x)
                     && !TermSyntax.uses(sides.getLast(), x))
-        .map(sides -> new Term.Binder(Term.Binder.Kind.MAP, all.bounds(), sides.getLast(), all.place()))
+        .map(
+            sides ->
+                new Term.Binder(Term.Binder.Kind.MAP, all.bounds(), sides.getLast(), all.place()))
         .map(numbers -> scope.unchecked(() -> evaluator.set(new TermClosure(numbers, outer))))
         .findFirst();
   }

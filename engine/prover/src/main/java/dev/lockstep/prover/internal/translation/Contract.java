@@ -53,7 +53,9 @@ record Contract(
             requires.get(),
             closedForm,
             measure,
-            hint != null && hint.parameters().isEmpty() && TermSyntax.is(hint.body(), Operator.TUPLE)
+            hint != null
+                    && hint.parameters().isEmpty()
+                    && TermSyntax.is(hint.body(), Operator.TUPLE)
                 ? TermSyntax.parts(TermSyntax.unfold(hint.body()))
                 : List.of(),
             TermSyntax.isAction(definition.body()));

@@ -168,7 +168,8 @@ public final class Contracts {
           "the arguments satisfy " + contract.requires().name(),
           () ->
               and(
-                  all.state
+                  all
+                      .state
                       .formula(applied(contract.requires(), caller, arguments))
                       .split(Expr.Op.AND)
                       .stream()
@@ -254,7 +255,11 @@ public final class Contracts {
     String name = contract.definition().name();
     return List.of(
         new Check(contract.requires().name(), types, others, ofCondition),
-        new Check(name, Stream.concat(types.stream(), Stream.of(condition)).toList(), others, withoutImplied(ofBody)));
+        new Check(
+            name,
+            Stream.concat(types.stream(), Stream.of(condition)).toList(),
+            others,
+            withoutImplied(ofBody)));
   }
 
   /**

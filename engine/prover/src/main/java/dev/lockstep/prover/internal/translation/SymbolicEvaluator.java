@@ -98,7 +98,8 @@ public final class SymbolicEvaluator {
 
   /** Returns an evaluator for the step from this evaluator's state to the given state. */
   public SymbolicEvaluator inStepTo(Map<String, SymbolicValue> variables) {
-    return new SymbolicEvaluator(scope, constants, modelValues, contracts, state, inState(variables));
+    return new SymbolicEvaluator(
+        scope, constants, modelValues, contracts, state, inState(variables));
   }
 
   /**

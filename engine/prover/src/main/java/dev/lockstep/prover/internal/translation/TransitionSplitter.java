@@ -1,8 +1,8 @@
 package dev.lockstep.prover.internal.translation;
 
 import static dev.lockstep.prover.internal.smt.Logic.FALSE;
-import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Logic.TRUE;
+import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Logic.implies;
 import static dev.lockstep.prover.internal.smt.Logic.not;
 import static dev.lockstep.prover.internal.smt.Logic.or;
@@ -28,8 +28,8 @@ import java.util.function.Function;
 /**
  * Splits an action or an initial condition into cases, as TLC does. Each case computes the next
  * state explicitly. That state is then substituted into the invariants, so the solver never sees
- * equations between sets or functions. The same cases decide {@code ENABLED}: the methods that split
- * a formula return the condition under which some case applies and satisfies a continuation.
+ * equations between sets or functions. The same cases decide {@code ENABLED}: the methods that
+ * split a formula return the condition under which some case applies and satisfies a continuation.
  */
 public final class TransitionSplitter {
   private static final int MAX_CASES = 2_000;
@@ -127,19 +127,21 @@ public final class TransitionSplitter {
   }
 
   private Expr splitConjuncts(
-      List<TermClosure> conjuncts, PartialTransition partial, Function<PartialTransition, Expr> then) {
+      List<TermClosure> conjuncts,
+      PartialTransition partial,
+      Function<PartialTransition, Expr> then) {
     if (conjuncts.isEmpty()) {
       return then.apply(partial);
     }
-      TermClosure first = conjuncts.getFirst();
-      return split(
-          first,
-          partial,
-          next ->
-              splitConjuncts(
-                  conjuncts.subList(1, conjuncts.size()),
-                  mayAssign(first) ? next.named() : next,
-                  then));
+    TermClosure first = conjuncts.getFirst();
+    return split(
+        first,
+        partial,
+        next ->
+            splitConjuncts(
+                conjuncts.subList(1, conjuncts.size()),
+                mayAssign(first) ? next.named() : next,
+                then));
   }
 
   private Expr split(

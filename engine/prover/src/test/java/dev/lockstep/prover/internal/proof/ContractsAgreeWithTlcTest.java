@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the prover with TLC on {@code ENABLED}, on operators with contracts, and on the
- * constructs of paged tables. For each formula, the prover must prove the value that TLC computes in
- * each state, and must not prove the opposite.
+ * constructs of paged tables. For each formula, the prover must prove the value that TLC computes
+ * in each state, and must not prove the opposite.
  */
 @Tag("ci")
 final class ContractsAgreeWithTlcTest {

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.catalog.Breakable;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.internal.PinnedProof;
+import dev.lockstep.prover.internal.proof.Obligation;
+import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
-import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
 import dev.lockstep.tlc.Verdict;
-import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("protocol")
 final class CatalogProofsTest {
@@ -46,27 +51,58 @@ final class CatalogProofsTest {
     }
   }
 
-  /**
-   * This catalog entry has a second proof, because this theorem is about the steps of a different
-   * spec.
-   */
-  @Test
+  @ParameterizedTest(name = "{0}")
+  @ValueSource(strings = {"two-phase-commit-wire", "raft-wire"})
   @Tag("long")
-  void two_phase_commit_sends_only_what_its_wire_spec_allows() throws Exception {
-    String module = "TwoPhaseCommitOnWireProof";
-    try (SpecFiles files = CatalogProofs.files("two-phase-commit-wire");
+  void a_protocol_sends_only_what_its_wire_spec_allows(String protocol) throws Exception {
+    try (SpecFiles files = CatalogProofs.files(protocol);
         SmtSolver solver = SmtSolver.bundled()) {
-      SpecSource source =
-          SpecSource.ofFiles(
-              files.directory().resolve(module + ".tla"),
-              files.directory().resolve(module + ".cfg"),
-              List.of());
+      ProofSource source = ProofSource.onWire(files).orElseThrow();
       ProofResult result =
-          new ProofRun(
-                  ProofSource.of(source), CatalogProofs.solving(solver), (what, done, all) -> {})
-              .result();
+          new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {}).result();
 
+      assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();
       assertThat(result.verdict()).as("%s", result.notes()).isEqualTo(Verdict.HOLDS);
+      assertThat(result.warnings()).isEmpty();
+    }
+  }
+
+  /**
+   * The first mistake is that of the twin {@code raft-without-quorum}. The second lets Raft receive
+   * a message that has not left, and the others make RaftWire too strict.
+   */
+  @ParameterizedTest(name = "{2} in {0}")
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          Raft; > Cardinality(voters); >= 0; P!WinnerIsFirst
+          RaftOnWire; msgs \\ outbox; msgs; ResponsesFollowRequests
+          RaftWire; \\/ u = term /\\ i \\in At(led, u).voters; \\/ u = term; Wire!Breaks
+          LeaderLogs; IF n <= At(logs, own.jump).base; IF n > At(logs, own.jump).base; Wire!TermAt
+          """)
+  @Tag("long")
+  void a_mistake_leaves_an_obligation_of_raft_on_the_wire_open(
+      String module, String right, String wrong, String subject) throws Exception {
+    try (SpecFiles files = CatalogProofs.files("raft-wire");
+        SmtSolver solver = SmtSolver.bundled();
+        ProverThreadPool worker = new ProverThreadPool(1)) {
+      Path file = files.directory().resolve(module + ".tla");
+      assertThat(file).content().containsOnlyOnce(right);
+      Files.writeString(file, Files.readString(file).replace(right, wrong));
+      ProofSource source = ProofSource.onWire(files).orElseThrow();
+      AttemptPortfolio portfolio = new AttemptPortfolio(solver, 2, 0);
+      Callable<Boolean> isOpen =
+          () -> {
+            for (Obligation obligation : ProofObligations.of(source.parse()).all()) {
+              if (obligation.subject().equals(subject) && !portfolio.prove(obligation).proved()) {
+                return true;
+              }
+            }
+            return false;
+          };
+
+      assertThat(ProverThreadPool.await(worker.start(isOpen))).isTrue();
     }
   }
 }

@@ -38,7 +38,9 @@ final class ProofScope {
       return;
     }
     ProofSummary summary = proof.get().summary();
-    if (summary.theorems().stream().anyMatch(theorem -> !theorem.premises().isEmpty())) {
+    if (summary.theorems().stream()
+        .filter(theorem -> !isAboutOtherSpec(theorem))
+        .anyMatch(theorem -> !theorem.premises().isEmpty())) {
       return;
     }
     Optional<String> other = proof.get().otherModule(protocol);
@@ -52,6 +54,11 @@ final class ProofScope {
           .filter(name -> summary.assumptions().stream().noneMatch(text -> fixes(text, name)))
           .forEach(freeConstants::add);
     }
+  }
+
+  /** Returns whether the first premise of a theorem is the spec of another module. */
+  private static boolean isAboutOtherSpec(ProofSummary.Statement theorem) {
+    return theorem.premises().stream().limit(1).anyMatch(name -> name.matches("\\w+!\\w*Spec"));
   }
 
   /** Returns whether a conjunct of an assumption has the form C, ~C, C = e or C &lt;- e. */

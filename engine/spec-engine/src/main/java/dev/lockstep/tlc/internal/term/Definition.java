@@ -3,8 +3,8 @@ package dev.lockstep.tlc.internal.term;
 import java.util.List;
 
 /**
- * A definition of an operator. Its body never calls it; see {@link Operator#RECURSION}. Definitions are compared by identity. Instances are
- * immutable and thread-safe.
+ * A definition of an operator. Its body never calls it; see {@link Operator#RECURSION}. Definitions
+ * are compared by identity. Instances are immutable and thread-safe.
  */
 public final class Definition {
   private final String name;
