@@ -115,6 +115,8 @@ final class ExpressionsAgreeWithTlcTest {
         .filteredOn(Result.OPEN::equals)
         .hasSizeLessThan(results.size() / 10);
     Set<Operator> unused = EnumSet.allOf(Operator.class);
+    // A recursion needs a contract, so ContractsAgreeWithTlcTest compares it.
+    unused.remove(Operator.RECURSION);
     unused.removeIf(
         operator ->
             IntStream.range(0, expressions.size())
