@@ -83,7 +83,7 @@ final class WrongSpecsTest {
       Set<String> proved = proved(files);
       // Twins that differ only in their bounds or their property have the same obligations.
       Map<Object, ProofStatus> byMistake = new HashMap<>();
-      for (Model twin : twins(files)) {
+      for (Model twin : models(files, Model.Kind.TWIN)) {
         if (twin.property().filter(proved::contains).isEmpty()) {
           continue;
         }
@@ -126,7 +126,7 @@ final class WrongSpecsTest {
     try (SpecFiles files = CatalogProofs.files(protocol)) {
       ProofSource right = InferenceRun.sourceOf(files);
       Set<String> defined = right.module().definitions().keySet();
-      for (Model twin : twins(files)) {
+      for (Model twin : models(files, Model.Kind.TWIN)) {
         SpecSource model = files.model(twin);
         List<String> broken =
             twin.property().stream()
@@ -178,22 +178,23 @@ final class WrongSpecsTest {
     }
   }
 
-  private static List<Model> twins(SpecFiles files) throws IOException {
-    List<Model> twins = new ArrayList<>();
+  private static List<Model> models(SpecFiles files, Model.Kind kind) throws IOException {
+    List<Model> found = new ArrayList<>();
     for (Model model : files.protocol().models()) {
-      if (model.kind() == Model.Kind.TWIN && isOfSpec(files, model)) {
-        twins.add(model);
+      if (model.kind() == kind && isOfSpec(files, model)) {
+        found.add(model);
       }
     }
-    return twins;
+    return found;
   }
 
   /**
    * Returns the replacements of definitions and constant operators that make up a twin's mistake. A
    * replacement that a correct model has too usually only sets a bound, and is omitted. It is kept
-   * if it comes from the twins' module, or if only through it the spec uses a wrong definition.
+   * if it comes from the twins' module, or belongs to a variant that has the mistake.
    */
-  private static Map<String, String> mistake(SpecFiles files, Model twin) throws SpecException {
+  private static Map<String, String> mistake(SpecFiles files, Model twin)
+      throws IOException, SpecException {
     SpecSource source = files.model(twin);
     ModuleTree module = ModuleTrees.parse(source.module(), source.directories(), Map.of());
     Map<String, String> all = new TreeMap<>(Configuration.of(source).replacements());
@@ -210,19 +211,38 @@ final class WrongSpecsTest {
             mistake.put(name, replacement);
           }
         });
-    Set<String> wrong = Set.copyOf(mistake.keySet());
-    all.forEach(
-        (name, replacement) -> {
-          // The other constant operators are those that the proof assumes anyway.
-          boolean isOtherOperator =
-              !files.protocol().substitutions().getOrDefault(name, replacement).equals(replacement);
-          if (isOtherOperator
-              || wrong.stream()
-                  .anyMatch(one -> uses(module, replacement, one) && !uses(module, name, one))) {
-            mistake.put(name, replacement);
-          }
-        });
+    if (isInVariant(module, all, mistake.keySet())) {
+      // The first correct model is of the plain protocol, so its replacements only set bounds.
+      Map<String, String> variant = new TreeMap<>(all);
+      Configuration.of(files.model(models(files, Model.Kind.HOLDS).getFirst()))
+          .replacements()
+          .forEach(variant::remove);
+      mistake.putAll(variant);
+    }
+    files
+        .protocol()
+        .substitutions()
+        .forEach(
+            (name, assumed) -> {
+              if (!all.getOrDefault(name, assumed).equals(assumed)) {
+                mistake.put(name, all.get(name));
+              }
+            });
     return mistake;
+  }
+
+  /** Returns whether the spec uses a wrong definition only through another replacement. */
+  private static boolean isInVariant(
+      ModuleTree module, Map<String, String> replacements, Set<String> wrong) {
+    return replacements.entrySet().stream()
+        .filter(one -> !wrong.contains(one.getKey()))
+        .anyMatch(
+            one ->
+                wrong.stream()
+                    .anyMatch(
+                        name ->
+                            uses(module, one.getValue(), name)
+                                && !uses(module, one.getKey(), name)));
   }
 
   private static boolean isInModuleOfTwins(ModuleTree module, String name) {
