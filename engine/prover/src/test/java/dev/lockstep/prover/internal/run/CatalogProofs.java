@@ -24,7 +24,8 @@ public final class CatalogProofs {
 
   /** The protocols other than Raft's extensions whose proofs are too slow for the level ci. */
   private static final Set<String> SLOW =
-      Set.of("shard-migration", "durable-execution", "swim-group", "token-ring");
+      Set.of(
+          "shard-migration", "durable-execution", "session-guarantees", "swim-group", "token-ring");
 
   private CatalogProofs() {}
 
