@@ -39,7 +39,7 @@ final class InferenceTables {
     return measure(arguments, folder);
   }
 
-  /** Measures the protocols that have a proof. Inference does not read the module of that proof. */
+  /** Measures the protocols that have a proof. Inference reads only its assumptions. */
   static ResultTable catalog(Path folder) throws IOException {
     SortedMap<String, String> arguments = new TreeMap<>();
     try (Stream<Path> files = Files.find(Path.of("specs"), 3, (f, a) -> f.endsWith("proof.json"))) {

@@ -144,8 +144,8 @@ final class InferredProofs {
               output.line("  open: " + step.claim());
               text.printStates(step, "in the state");
               output.line(
-                  "  If no run reaches such a first state, define an invariant that excludes it,"
-                      + " and add it with --invariant.");
+                  "  If no run reaches the state before this step, define an invariant that"
+                      + " excludes it, and add it with --invariant.");
             });
     result.notes().forEach(note -> output.line("  " + note));
     file.ifPresent(path -> output.line("  proof module: " + path));

@@ -141,7 +141,8 @@ final class ProveText {
 
   private void advise(List<ProofResult.Open> open) {
     if (open.stream().anyMatch(one -> one.counterexample().isPresent())) {
-      output.line("  If no run reaches such a first state, add an invariant that excludes it.");
+      output.line(
+          "  If no run reaches the state before this step, add an invariant that excludes it.");
     } else if (!open.isEmpty()) {
       output.line(
           "  An invariant or an ASSUME may be missing, or the solver needs a higher --effort.");

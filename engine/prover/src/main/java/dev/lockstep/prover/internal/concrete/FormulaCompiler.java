@@ -28,6 +28,7 @@ public final class FormulaCompiler {
   private final Map<Formula.Local, Integer> slots = new HashMap<>();
   private final IdentityHashMap<Formula, Code> ofState = new IdentityHashMap<>();
   private final IdentityHashMap<Formula, Code> ofNextState = new IdentityHashMap<>();
+  private final Map<List<Object>, Code> calls = new HashMap<>();
   private final MembershipCompiler membership = new MembershipCompiler(this);
 
   public FormulaCompiler(Symbols symbols) {
@@ -64,7 +65,7 @@ public final class FormulaCompiler {
         int slot = slot(local);
         yield frame -> frame.locals[slot];
       }
-      case Formula.Named named -> compile(named.body(), primed);
+      case Formula.Named named -> primed ? compile(named.body(), true) : cachedCall(named);
       case Formula.Update update -> update(all(update.parts(), primed));
       case Formula.Binder binder -> cachedBinder(binder, primed);
       case Formula.Operation operation -> cached(operation, operation(operation, primed));
@@ -104,16 +105,35 @@ public final class FormulaCompiler {
     IdentityHashMap<Formula, Code> known = primed ? ofNextState : ofState;
     Code code = known.get(binder);
     if (code == null) {
-      code = perState(binder(binder, primed), binder.variables().stream().toArray(), primed);
+      code = perState(binder(binder, primed), binder, primed);
       known.put(binder, code);
     }
     return code;
   }
 
-  /** Returns code that keeps its last result while the variables that it reads stay the same. */
-  private static Code perState(Code code, int[] variables, boolean primed) {
+  /** Compiles a use of a definition. Equal uses share their code, and its last result. */
+  private Code cachedCall(Formula.Named call) {
+    List<Object> key = List.of(call.name(), call.arguments());
+    Code code = calls.get(key);
+    if (code == null) {
+      code = compile(call.body(), false);
+      if (!call.isAction() && !call.isConstant()) {
+        code = perState(code, call, false);
+      }
+      calls.put(key, code);
+    }
+    return code;
+  }
+
+  /**
+   * Returns code that keeps its last result while the variables and names that it reads stay the
+   * same.
+   */
+  private Code perState(Code code, Formula formula, boolean primed) {
+    int[] variables = formula.variables().stream().toArray();
+    int[] locals = formula.freeLocals().stream().mapToInt(this::slot).toArray();
     return new Code() {
-      private final Value[] inputs = new Value[variables.length];
+      private final Value[] inputs = new Value[variables.length + locals.length];
       private int instance;
       private @Nullable Value last;
 
@@ -124,8 +144,12 @@ public final class FormulaCompiler {
         boolean same = instance == frame.instance.id();
         instance = frame.instance.id();
         for (int i = 0; i < inputs.length; i++) {
-          same &= inputs[i] == state[variables[i]];
-          inputs[i] = state[variables[i]];
+          Value input =
+              i < variables.length
+                  ? state[variables[i]]
+                  : frame.locals[locals[i - variables.length]];
+          same &= inputs[i] == input;
+          inputs[i] = input;
         }
         if (!same || last == null) {
           // An undefined value must not leave the old result behind.

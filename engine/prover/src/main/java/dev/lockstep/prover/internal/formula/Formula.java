@@ -134,17 +134,27 @@ public sealed interface Formula {
                 });
   }
 
+  /** Replaces each occurrence of a subformula. The replacement must not capture a name. */
+  default Formula replace(Formula old, Formula fresh) {
+    return equals(old) ? fresh : mapParts(part -> part.replace(old, fresh));
+  }
+
   /** Replaces free names. No binder in this formula may bind a name of the map or of its values. */
   default Formula with(Map<Local, ? extends Formula> values) {
-    UnaryOperator<List<Formula>> all = list -> list.stream().map(one -> one.with(values)).toList();
+    return this instanceof Local local
+        ? Objects.requireNonNullElse(values.get(local), local)
+        : mapParts(part -> part.with(values));
+  }
+
+  private Formula mapParts(UnaryOperator<Formula> map) {
+    UnaryOperator<List<Formula>> all = list -> list.stream().map(map).toList();
     return switch (this) {
-      case Local local -> Objects.requireNonNullElse(values.get(local), local);
       case Operation one -> new Operation(one.operator(), all.apply(one.operands()));
       case Binder one ->
-          new Binder(one.kind(), one.local(), one.set().with(values), one.body().with(values));
+          new Binder(one.kind(), one.local(), map.apply(one.set()), map.apply(one.body()));
       case Update one ->
-          new Update(one.function().with(values), one.key().with(values), one.value().with(values));
-      case Named one -> new Named(one.name(), all.apply(one.arguments()), one.body().with(values));
+          new Update(map.apply(one.function()), map.apply(one.key()), map.apply(one.value()));
+      case Named one -> new Named(one.name(), all.apply(one.arguments()), map.apply(one.body()));
       default -> this;
     };
   }

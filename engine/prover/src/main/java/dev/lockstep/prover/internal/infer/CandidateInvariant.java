@@ -40,7 +40,7 @@ final class CandidateInvariant {
     return Stream.concat(goals.stream(), lemmas.stream()).toList();
   }
 
-  /** Returns whether an obstacle is about no property, or about one that is still wanted. */
+  /** Returns whether an obstacle still matters. It does not if its lemma has been dropped. */
   boolean concerns(Obstacle obstacle) {
     return obstacle.property().map(one -> goals.contains(one) || lemmas.contains(one)).orElse(true);
   }
@@ -54,7 +54,7 @@ final class CandidateInvariant {
     lemmas.remove(lemma);
   }
 
-  /** Removes some lemmas, and those that were added for their sake. */
+  /** Removes some lemmas, and the lemmas that were added only to prove them. */
   void removeIf(Predicate<Property> test) {
     Set<Property> removed = new HashSet<>();
     for (Property lemma : lemmas) {

@@ -15,14 +15,18 @@ import dev.lockstep.prover.internal.run.ObligationRunner;
 import dev.lockstep.prover.internal.run.ProofResult;
 import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.prover.internal.run.ProofSource;
+import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.prover.internal.typing.SpecConstants;
 import dev.lockstep.prover.internal.typing.StateTypes;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,8 +38,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The course of one inference: it samples reachable states, selects lemmas in a small and then in a
- * richer language, and learns from the prover's counterexamples. All limits are counts.
+ * The main loop of an inference. It samples reachable states, selects lemmas, and learns from the
+ * prover's counterexamples. It tries a small {@link Vocabulary} first, and then a rich one. No
+ * limit depends on time, so the seed determines the result.
  */
 final class Inference {
 
@@ -54,11 +59,12 @@ final class Inference {
           new LemmaSearch.Size(3, 4),
           new LemmaSearch.Size(5, 2));
 
-  /** The number of sizes that the small language has. */
+  /** The number of entries of {@link #SIZES} that are tried with the small vocabulary. */
   private static final int SMALL_SIZES = 4;
 
   private final ModuleTree module;
   private final InferenceGoal goal;
+  private final List<ModuleTree.Statement> assumptions;
   private final SearchLimits limits;
   private final ModuleChecker checker;
   private final InferenceReport report;
@@ -82,7 +88,8 @@ final class Inference {
     Configuration config = Configuration.of(source.spec());
     this.module =
         ModuleTrees.parse(source.spec().module(), source.spec().directories(), source.overrides());
-    this.goal = InferenceGoal.of(module, config, source.invariants());
+    InferenceGoal asked = InferenceGoal.of(module, config, source.invariants());
+    this.goal = catalogProof(source).map(one -> asked.withAssumptionsOf(one, module)).orElse(asked);
     this.limits = limits;
     this.checker = checker;
     this.report = report;
@@ -91,6 +98,7 @@ final class Inference {
     report.setGoals(goal.names());
     ProofSource statement = checker.write(new ProofModule(module, goal));
     Proof proof = statement.parse();
+    this.assumptions = proof.module().assumptions();
     this.small =
         new SmallInstances(
             proof,
@@ -105,6 +113,16 @@ final class Inference {
             .map(claim -> Property.goal(claim, spec))
             .toList();
     this.reachable = new ReachableStates(spec, random);
+  }
+
+  /** Returns the catalog's proof of a protocol, if there is one. Only its assumptions are used. */
+  private static Optional<ModuleTree> catalogProof(ProofSource source) throws SpecException {
+    String name = source.spec().module() + "Proof";
+    List<Path> folders = source.spec().directories();
+    return source.protocolSpec().isPresent()
+            && folders.stream().anyMatch(folder -> Files.exists(folder.resolve(name + ".tla")))
+        ? Optional.of(ModuleTrees.parse(name, folders, source.overrides()))
+        : Optional.empty();
   }
 
   /** Runs the inference, and leaves its results in the report. */
@@ -122,7 +140,7 @@ final class Inference {
     CandidateInvariant invariant =
         new CandidateInvariant(new StateTypes(spec, constants, reachable.all(), random), goals);
     ObstacleSearch obstacles = new ObstacleSearch(spec, invariant, reachable, random);
-    for (boolean rich : limits.languages()) {
+    for (boolean rich : limits.vocabularies()) {
       List<State> typical = Stream.generate(reachable::any).limit(TYPICAL_STATES).toList();
       LemmaSearch lemmas =
           new LemmaSearch(
@@ -144,7 +162,10 @@ final class Inference {
       boolean quick = !rich;
       while (selection.strengthen().isEmpty()) {
         ProofResult result = check(invariant, quick);
-        if (isStopped.getAsBoolean() || result.open().isEmpty() || ++checks >= limits.checks()) {
+        if (isStopped.getAsBoolean()
+            || result.open().isEmpty()
+            || lacksFiniteness(result)
+            || ++checks >= limits.checks()) {
           return;
         }
         boolean learnt = learn(result, invariant, obstacles, selection);
@@ -164,7 +185,7 @@ final class Inference {
 
   /** Samples the reachable states, and returns whether there are some and they meet the goal. */
   private boolean exploreInstances() throws InterruptedException {
-    InstanceChoice choice = new InstanceChoice(spec, module, random);
+    InstanceChoice choice = new InstanceChoice(spec, assumptions, random);
     choice.choose(small).forEach(reachable::add);
     Optional<Instance> configured =
         small.configured().filter(choice::meetsAssumptions).map(spec::instance);
@@ -238,6 +259,20 @@ final class Inference {
     return checked.result();
   }
 
+  /**
+   * Returns whether the proof needs a finite set, although no assumption says that any set is
+   * finite.
+   */
+  private boolean lacksFiniteness(ProofResult result) {
+    Predicate<Term> isFiniteness = term -> TermSyntax.is(term, Operator.IS_FINITE_SET);
+    return assumptions.stream().noneMatch(one -> TermSyntax.mentions(one.formula(), isFiniteness))
+        && result.open().stream()
+            .map(ProofResult.Open::obligation)
+            .anyMatch(
+                one ->
+                    one.kind() == Obligation.Kind.DEFINED && one.title().contains("IsFiniteSet"));
+  }
+
   /** Learns from a failed check, and returns whether another attempt may succeed. */
   private boolean learn(
       ProofResult result,
@@ -252,9 +287,9 @@ final class Inference {
         invariant.types().widen(step);
       }
       if (step.isEmpty()
-          ? !helpsSolver(open.obligation(), checked, selection)
+          ? !addFactsFor(open.obligation(), checked, selection)
           : obstacles.at(step.getFirst()).isEmpty()) {
-        suspect(open.obligation(), checked, invariant).ifPresent(selection::reject);
+        lemmaToDrop(open.obligation(), checked, invariant).ifPresent(selection::reject);
       }
     }
     return !moduleOf(invariant).definitions().equals(checked.definitions())
@@ -265,7 +300,7 @@ final class Inference {
   }
 
   /** Adds simple facts for an open step of a goal, and returns whether there were any. */
-  private boolean helpsSolver(Obligation open, ProofModule checked, LemmaSelection selection) {
+  private boolean addFactsFor(Obligation open, ProofModule checked, LemmaSelection selection) {
     Optional<Action> action =
         spec.actions().stream().filter(one -> one.name().equals(open.detail())).findFirst();
     Optional<Property> subject =
@@ -277,7 +312,7 @@ final class Inference {
   }
 
   /** Returns the lemma to give up when the solver neither proves nor refutes an obligation. */
-  private static Optional<Property> suspect(
+  private static Optional<Property> lemmaToDrop(
       Obligation open, ProofModule checked, CandidateInvariant invariant) {
     Predicate<Property> isSubject = one -> checked.nameOf(one).equals(open.subject());
     List<Property> lemmas = invariant.lemmas().reversed();

@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.infer;
 
+import com.google.common.collect.Sets;
 import dev.lockstep.prover.internal.proof.DefaultSpec;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,9 +23,14 @@ import java.util.stream.Stream;
  * @param invariants the state predicates that must always hold
  * @param properties the action properties and refinements
  * @param isOfTheorems whether the user asked for the module's theorems, and named no invariant
+ * @param assumptions the assumptions that the proof module states in addition to those of the spec
  */
 record InferenceGoal(
-    String spec, List<String> invariants, List<String> properties, boolean isOfTheorems) {
+    String spec,
+    List<String> invariants,
+    List<String> properties,
+    boolean isOfTheorems,
+    List<String> assumptions) {
 
   /**
    * Returns the named invariants, or else those of the configuration, or else the safety properties
@@ -39,7 +46,11 @@ record InferenceGoal(
     DefaultSpec spec = DefaultSpec.of(module, config);
     var unusedCheck = spec.theorem(module, invariants);
     return new InferenceGoal(
-        spec.text(), invariants.stream().distinct().toList(), List.of(), /* isOfTheorems= */ false);
+        spec.text(),
+        invariants.stream().distinct().toList(),
+        List.of(),
+        /* isOfTheorems= */ false,
+        List.of());
   }
 
   private static InferenceGoal ofTheorems(ModuleTree module) {
@@ -72,7 +83,11 @@ record InferenceGoal(
           "there is nothing to prove. Name an invariant with --invariant.");
     }
     return new InferenceGoal(
-        spec.get(), List.copyOf(invariants), List.copyOf(properties), /* isOfTheorems= */ true);
+        spec.get(),
+        List.copyOf(invariants),
+        List.copyOf(properties),
+        /* isOfTheorems= */ true,
+        List.of());
   }
 
   private static boolean isProvable(ModuleTree module, ModuleTree.Statement theorem, Term claim) {
@@ -102,6 +117,23 @@ record InferenceGoal(
         ? Optional.of(call.definition().name())
             .filter(name -> call.definition().equals(module.definitions().get(name)))
         : Optional.empty();
+  }
+
+  /**
+   * Returns this goal under the assumptions that a proof adds to its spec, except those that use a
+   * definition of the proof.
+   */
+  InferenceGoal withAssumptionsOf(ModuleTree proof, ModuleTree module) {
+    Set<String> own = Sets.difference(proof.definitions().keySet(), module.definitions().keySet());
+    Predicate<Term> isOwn =
+        term -> term instanceof Term.Call call && own.contains(call.definition().name());
+    List<String> added =
+        proof.assumptions().stream()
+            .filter(one -> one.place().module().equals(proof.name()))
+            .filter(one -> !TermSyntax.mentions(one.formula(), isOwn))
+            .map(ModuleTree.Statement::text)
+            .toList();
+    return new InferenceGoal(spec, invariants, properties, isOfTheorems, added);
   }
 
   /** Returns the names of all invariants and properties. */

@@ -89,7 +89,7 @@ public final class InferenceRun {
       worker.execute(task);
       try {
         if (!finishesWithin(budget)) {
-          report.note("The time budget ran out.");
+          report.note("The time budget ran out. Raise --budget-seconds, or try another --seed.");
         }
       } catch (CancellationException | InterruptedException e) {
         report.note("The prover was interrupted.");

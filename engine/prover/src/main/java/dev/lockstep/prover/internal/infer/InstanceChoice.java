@@ -30,16 +30,18 @@ final class InstanceChoice {
 
   private static final int VARIATIONS = 3;
   private static final int ATTEMPTS = 30;
+  private static final int MAX_FACTOR = 3;
   private static final int MAX_MAJORITY_BASE = 6;
 
   private final ConcreteSpec spec;
   private final SplittableRandom random;
   private final List<Term> assumptions;
 
-  InstanceChoice(ConcreteSpec spec, ModuleTree module, SplittableRandom random) {
+  InstanceChoice(
+      ConcreteSpec spec, List<ModuleTree.Statement> assumptions, SplittableRandom random) {
     this.spec = spec;
     this.random = random;
-    this.assumptions = module.assumptions().stream().map(ModuleTree.Statement::formula).toList();
+    this.assumptions = assumptions.stream().map(ModuleTree.Statement::formula).toList();
   }
 
   /** Returns the instances, smallest first, each with its share of the work. */
@@ -50,7 +52,14 @@ final class InstanceChoice {
       if (found.isPresent()) {
         Map<String, TlaValue> values = size > 2 ? withMajorities(found.get()) : found.get();
         Set<Map<String, TlaValue>> all = new LinkedHashSet<>(List.of(values));
-        for (int i = 0; i < ATTEMPTS && all.size() <= VARIATIONS && (size == 2 || size == 3); i++) {
+        // More numbers and Booleans can be combined in more ways, and fewer of these are allowed.
+        long factor =
+            Math.clamp(
+                count(values, TlaValue.Int.class) + count(values, TlaValue.Bool.class) - 1,
+                1,
+                MAX_FACTOR);
+        long attempts = size == 2 || size == 3 ? factor * factor * ATTEMPTS : 0;
+        for (int i = 0; i < attempts && all.size() <= factor * VARIATIONS; i++) {
           Optional.of(varied(values, size)).filter(this::meetsAssumptions).ifPresent(all::add);
         }
         int weight = (WEIGHTS.get(size - 1) + all.size() - 1) / all.size();
@@ -71,12 +80,15 @@ final class InstanceChoice {
   }
 
   private Map<String, TlaValue> varied(Map<String, TlaValue> values, int size) {
+    // The range is wide enough for the numbers to differ from each other.
+    int largest = size + Math.clamp(count(values, TlaValue.Int.class) - 1, 0, MAX_FACTOR);
     Map<String, TlaValue> varied = new LinkedHashMap<>(values);
     varied.replaceAll(
         (name, value) ->
             switch (value) {
               case TlaValue.Bool bool -> TlaValue.of(random.nextBoolean());
-              case TlaValue.Int number -> TlaValue.of(random.nextInt(size + 1));
+              case TlaValue.Int number -> TlaValue.of(random.nextInt(largest + 1));
+              case TlaValue.SetOf set when isOfNumbers(set) -> someNumbers(set.elements().size());
               default ->
                   baseOf(value, values)
                       .filter(base -> size > 2)
@@ -84,6 +96,21 @@ final class InstanceChoice {
                       .orElse(value);
             });
     return varied;
+  }
+
+  private static long count(Map<String, TlaValue> values, Class<? extends TlaValue> kind) {
+    return values.values().stream().filter(kind::isInstance).count();
+  }
+
+  private static boolean isOfNumbers(TlaValue.SetOf set) {
+    return !set.elements().isEmpty()
+        && set.elements().stream().allMatch(TlaValue.Int.class::isInstance);
+  }
+
+  /** Returns numbers with gaps, so that a counter does not stay among them by coincidence. */
+  private TlaValue someNumbers(int count) {
+    return TlaValue.set(
+        random.ints(0, 2 * count + 1).distinct().limit(count).mapToObj(TlaValue::of).toList());
   }
 
   /** Replaces each set of sets by the majorities of its base, if the assumptions allow that. */

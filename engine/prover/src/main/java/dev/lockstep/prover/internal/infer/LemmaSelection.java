@@ -17,10 +17,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Adds lemmas until no obstacle is found. If no lemma excludes an obstacle, every inductive
- * invariant of the language allows its state, and therefore all states that follow. These states
- * then count as reachable, which removes the lemmas that were false or led nowhere. If they break a
- * goal, the language is too weak.
+ * Adds lemmas until no counterexample to induction, or other {@link Obstacle}, is found.
+ *
+ * <p>If no lemma excludes the state of an obstacle, then any inductive invariant that the
+ * vocabulary can express allows that state and all its successors. This class therefore treats
+ * these states as reachable, and drops the lemmas that they break. If they break a goal, the
+ * vocabulary is too weak.
  */
 final class LemmaSelection {
 
@@ -38,7 +40,7 @@ final class LemmaSelection {
   private final SplittableRandom random;
   private final Consumer<Obstacle> listener;
 
-  /** The lemmas that seemed needless. They come back first if an obstacle needs them. */
+  /** The pruned lemmas. They are tried before a new lemma is searched for. */
   private final List<Expression> spare = new ArrayList<>();
 
   private final int maxObstacles;
@@ -104,7 +106,7 @@ final class LemmaSelection {
     for (int i = 0; i <= MAX_VARIANTS && next.filter(invariant::concerns).isPresent(); i++) {
       Obstacle obstacle = next.get();
       listener.accept(obstacle);
-      if (handled++ >= maxObstacles || !overcome(obstacle)) {
+      if (handled++ >= maxObstacles || !excludeOrDropLemma(obstacle)) {
         return next;
       }
       next =
@@ -116,7 +118,7 @@ final class LemmaSelection {
   }
 
   /** Excludes an obstacle or gives up its lemma, and returns whether the proof can go on. */
-  private boolean overcome(Obstacle obstacle) {
+  private boolean excludeOrDropLemma(Obstacle obstacle) {
     State state = obstacle.state();
     List<State> similar = obstacles.similarTo(obstacle).stream().map(Obstacle::state).toList();
     Optional<Expression> lemma =

@@ -9,8 +9,9 @@ import java.util.Optional;
 
 /**
  * A state that the invariants allow, but from which the proof fails. With both an action and a
- * property, it is a counterexample to induction. With only one of them, that one is undefined in
- * the state.
+ * property, it is a counterexample to induction. If only the action or only the property is
+ * present, it cannot be evaluated in the state, for example because a key is outside a function's
+ * domain.
  */
 record Obstacle(State state, Optional<Action> action, Optional<Property> property) {
 

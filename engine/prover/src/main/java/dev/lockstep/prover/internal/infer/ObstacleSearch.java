@@ -220,8 +220,8 @@ final class ObstacleSearch {
   }
 
   /**
-   * Returns other states with the same failure. They share its cause, but not the accidents of the
-   * one state.
+   * Returns obstacles in which the same action breaks the same property, but in other states. A
+   * lemma that excludes them all is likely to address the cause of the failure.
    */
   List<Obstacle> similarTo(Obstacle obstacle) {
     Set<Obstacle> similar = new LinkedHashSet<>();

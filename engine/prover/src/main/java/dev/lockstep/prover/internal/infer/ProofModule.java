@@ -12,10 +12,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of the proof module for the lemmas of one moment. Instances are immutable. */
+/** The text of the proof module for a snapshot of the lemmas. Instances are immutable. */
 final class ProofModule {
 
   private final ModuleTree base;
@@ -54,7 +55,11 @@ final class ProofModule {
               "This lemma helps to show that " + claimOf(lemma.reason().orElseThrow()) + ".",
               List.of(printer.print(lemma.condition().formula()))));
     }
-    this.imports = printer.modules();
+    Set<String> modules = new TreeSet<>(printer.modules());
+    if (!goal.assumptions().isEmpty()) {
+      modules.addAll(List.of("FiniteSets", "Naturals"));
+    }
+    this.imports = List.copyOf(modules);
   }
 
   private String fresh(String wanted) {
@@ -98,6 +103,7 @@ final class ProofModule {
     lines.add(
         Stream.concat(Stream.of(base.name()), imports.stream())
             .collect(Collectors.joining(", ", "EXTENDS ", "\n")));
+    goal.assumptions().forEach(assumption -> lines.add("ASSUME " + assumption + "\n"));
     for (InferredLemma definition : definitions) {
       lines.addAll(definition.lines());
       lines.add("");

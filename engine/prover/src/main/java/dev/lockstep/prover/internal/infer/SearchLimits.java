@@ -5,11 +5,12 @@ import java.util.List;
 /**
  * The limits on the work of one inference.
  *
- * @param obstacles the number of obstacles that may be worked on in each language
+ * @param obstacles the number of obstacles that may be worked on with each vocabulary
  * @param checks the number of times that the prover may fail
- * @param languages for each language of lemmas that is tried, whether it is the rich one
+ * @param vocabularies the vocabularies to try, in order: false for the small one, true for the rich
+ *     one
  */
-record SearchLimits(int obstacles, int checks, List<Boolean> languages) {
+record SearchLimits(int obstacles, int checks, List<Boolean> vocabularies) {
 
   /** The limits of {@code --infer}. */
   static final SearchLimits FULL = new SearchLimits(250, 12, List.of(false, true));

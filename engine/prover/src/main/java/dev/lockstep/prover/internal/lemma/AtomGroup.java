@@ -11,6 +11,7 @@ import dev.lockstep.prover.internal.formula.Formulas;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +26,7 @@ import java.util.SplittableRandom;
 final class AtomGroup {
 
   private static final int BINDINGS_PER_TEST = 4;
-
-  /** The number of candidates that are tested, for each atom that may be kept. */
-  private static final int CANDIDATES_PER_ATOM = 4;
+  private static final int BATCH = 64;
 
   private enum Outcome {
     TRUE,
@@ -49,6 +48,41 @@ final class AtomGroup {
     }
   }
 
+  /** The outcomes of an atom in the tests so far. */
+  private static final class Signature {
+    private final Compiled atom;
+    private final Set<Outcome> seen = EnumSet.noneOf(Outcome.class);
+    private long plain;
+    private long negated;
+
+    Signature(Compiled atom) {
+      this.atom = atom;
+    }
+
+    void add(Frame test) {
+      if (!seen.contains(Outcome.UNDEFINED)) {
+        Outcome outcome = atom.outcome(test);
+        seen.add(outcome);
+        plain =
+            Value.mix(plain + (outcome == Outcome.UNGUARDED ? 3 : outcome == Outcome.TRUE ? 1 : 2));
+        negated =
+            Value.mix(
+                negated + (outcome == Outcome.UNGUARDED ? 3 : outcome == Outcome.TRUE ? 2 : 1));
+      }
+    }
+
+    /**
+     * Returns a hash that the atom shares with its negation, unless it is undefined or constant.
+     */
+    Optional<Long> hash() {
+      return seen.contains(Outcome.TRUE)
+              && seen.contains(Outcome.FALSE)
+              && !seen.contains(Outcome.UNDEFINED)
+          ? Optional.of(Math.min(plain, negated))
+          : Optional.empty();
+    }
+  }
+
   private record Test(State state, List<Value[]> binding) {}
 
   private final List<Range> ranges;
@@ -63,7 +97,7 @@ final class AtomGroup {
   AtomGroup(
       List<Range> ranges,
       List<TypedTerm> candidates,
-      int most,
+      int maxAtoms,
       List<Observation> testStates,
       Symbols symbols,
       SplittableRandom random) {
@@ -71,17 +105,22 @@ final class AtomGroup {
     this.ranges = ranges;
     this.places = new int[ranges.size()][];
     Arrays.setAll(places, i -> ranges.get(i).locals(i).stream().mapToInt(compiler::slot).toArray());
-    List<Compiled> compiled =
-        candidates.stream()
-            .limit((long) CANDIDATES_PER_ATOM * most)
-            .map(atom -> compile(atom, compiler))
-            .toList();
+    List<Compiled> compiled = candidates.stream().map(atom -> compile(atom, compiler)).toList();
     this.frame = compiler.frame();
     List<Test> tests = tests(testStates, random);
     Set<Long> signatures = new HashSet<>();
-    for (Compiled candidate : compiled) {
-      if (atoms.size() < most && signature(candidate, tests).filter(signatures::add).isPresent()) {
-        atoms.add(candidate);
+    for (int first = 0; first < candidates.size() && atoms.size() < maxAtoms; first += BATCH) {
+      List<Signature> batch =
+          compiled.stream().skip(first).limit(BATCH).map(Signature::new).toList();
+      // Atoms that are evaluated one after another in a state share the values of definitions.
+      for (Test test : tests) {
+        Frame bound = bind(test.state(), test.binding());
+        batch.forEach(signature -> signature.add(bound));
+      }
+      for (Signature signature : batch) {
+        if (atoms.size() < maxAtoms && signature.hash().filter(signatures::add).isPresent()) {
+          atoms.add(signature.atom);
+        }
       }
     }
   }
@@ -104,29 +143,6 @@ final class AtomGroup {
       }
     }
     return tests;
-  }
-
-  /**
-   * Returns a hash of the outcomes that an atom shares with its negation, if the atom is useful.
-   */
-  private Optional<Long> signature(Compiled atom, List<Test> tests) {
-    long plain = 0;
-    long negated = 0;
-    boolean wasTrue = false;
-    boolean wasFalse = false;
-    for (Test test : tests) {
-      Outcome outcome = atom.outcome(bind(test.state(), test.binding()));
-      if (outcome == Outcome.UNDEFINED) {
-        return Optional.empty();
-      }
-      wasTrue |= outcome == Outcome.TRUE;
-      wasFalse |= outcome == Outcome.FALSE;
-      plain =
-          Value.mix(plain + (outcome == Outcome.UNGUARDED ? 3 : outcome == Outcome.TRUE ? 1 : 2));
-      negated =
-          Value.mix(negated + (outcome == Outcome.UNGUARDED ? 3 : outcome == Outcome.TRUE ? 2 : 1));
-    }
-    return wasTrue && wasFalse ? Optional.of(Math.min(plain, negated)) : Optional.empty();
   }
 
   private Frame bind(State state, List<Value[]> binding) {

@@ -21,12 +21,13 @@ import java.util.stream.Stream;
 
 /**
  * Finds a lemma that is false in one state and true in all positive states, which are those that no
- * lemma may exclude. The search compares rows with a small core of these states. It then checks its
- * best candidate in all of them, and a state that refutes the candidate joins the core.
+ * lemma may exclude. For speed, the search tests candidates only in a small sample of these states,
+ * the <em>core</em>. It then checks the best candidate in all positive states, and adds a state
+ * that refutes it to the core.
  */
 public final class LemmaSearch {
 
-  /** Limits on the size of a lemma. It may have at least two literals. */
+  /** The maximum numbers of literals and slots of a lemma. {@code literals} is at least 2. */
   public record Size(int literals, int slots) {}
 
   private static final int FIRST_CORE = 40;
@@ -247,7 +248,10 @@ public final class LemmaSearch {
     return Optional.empty();
   }
 
-  /** Returns a positive state in which a lemma fails. It tries all parts of the list early. */
+  /**
+   * Returns a positive state in which a lemma fails. It skips through the list, because
+   * neighbouring states are alike.
+   */
   private Optional<State> refutation(Expression lemma) {
     int stride = 64;
     for (int first = 0; first < stride; first++) {

@@ -23,6 +23,10 @@ final class NumberSorts {
   private final Map<String, String> parents = new HashMap<>();
   private final Set<String> numeric = new HashSet<>();
   private final Map<Formula.Local, String> locals = new HashMap<>();
+
+  /** The names of the values of definitions without parameters, whose bodies may be large. */
+  private final Map<String, String> definitions = new HashMap<>();
+
   private boolean learning = true;
   private boolean mixed;
 
@@ -42,6 +46,18 @@ final class NumberSorts {
 
   /** Returns the name of a value or of its items, and links the names that the formula relates. */
   private String nameOf(Formula formula) {
+    if (learning || !(formula instanceof Formula.Named named) || !named.arguments().isEmpty()) {
+      return nameOfBody(formula);
+    }
+    String name = definitions.get(named.name());
+    if (name == null) {
+      name = nameOfBody(named);
+      definitions.put(named.name(), name);
+    }
+    return name;
+  }
+
+  private String nameOfBody(Formula formula) {
     return switch (formula.unfolded()) {
       case Formula.Variable variable -> variable.name();
       case Formula.Constant constant -> constant.name();

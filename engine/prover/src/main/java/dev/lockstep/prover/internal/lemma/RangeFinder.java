@@ -68,7 +68,10 @@ final class RangeFinder {
     };
   }
 
-  /** Returns whether a few names for constant sets can spell each value of a type. */
+  /**
+   * Returns whether each value of a type can be written with a few names that range over constant
+   * sets.
+   */
   private static boolean isSpelled(ValueType type) {
     return type.alternatives().stream()
         .allMatch(

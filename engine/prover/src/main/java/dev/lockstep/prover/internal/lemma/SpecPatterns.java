@@ -36,6 +36,9 @@ final class SpecPatterns {
   private static final int BINDER_COST = 5;
   private static final int FREE_BINDERS = 3;
 
+  /** The identifier of the hole of a generalised pattern. No name of a spec or a lemma has it. */
+  private static final int HOLE = 99;
+
   private static final Set<Operator> RELATIONS =
       Set.of(
           Operator.EQUAL,
@@ -80,6 +83,7 @@ final class SpecPatterns {
     }
     if (isInteresting(formula) && !formula.isAction() && FormulaPrinter.canPrint(formula)) {
       add(formula, outer);
+      addGeneralisations(formula, outer);
     }
     if (formula instanceof Formula.Binder binder) {
       visit(binder.set(), outer);
@@ -89,6 +93,36 @@ final class SpecPatterns {
     } else {
       formula.parts().forEach(part -> visit(part, outer));
     }
+  }
+
+  /**
+   * Adds copies of a condition on a set in which an item such as {@code term[n]} is a hole. A guard
+   * may count the votes for the current term, while a lemma has to count those for an earlier one.
+   */
+  private void addGeneralisations(Formula formula, List<Formula.Binder> outer) {
+    // A definition is printed by its name, so its body must stay as it is.
+    if (binders(formula) == 0
+        || formula.mentions(part -> part instanceof Formula.Named && !part.isConstant())) {
+      return;
+    }
+    Set<Formula.Local> free = formula.freeLocals();
+    for (Formula item : stateInRecords(formula).distinct().toList()) {
+      if (free.containsAll(item.freeLocals())) {
+        Formula.Local hole = new Formula.Local(HOLE, "x");
+        Formula general = formula.replace(item, hole);
+        Formula.Binder binder =
+            new Formula.Binder(
+                Term.Binder.Kind.EXISTS, hole, Formulas.of(Operator.SET, item), general);
+        add(general, Stream.concat(outer.stream(), Stream.of(binder)).toList());
+      }
+    }
+  }
+
+  /** Returns the items of variables from which a formula builds records or tuples. */
+  private static Stream<Formula> stateInRecords(Formula formula) {
+    return formula.is(Operator.RECORD) || formula.is(Operator.TUPLE)
+        ? formula.parts().stream().filter(part -> isPath(part) && !part.variables().isEmpty())
+        : formula.parts().stream().flatMap(SpecPatterns::stateInRecords);
   }
 
   private static boolean isInteresting(Formula formula) {

@@ -14,9 +14,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The slots of a lemma, with all literals over them. A row has a bit for each literal that holds in
- * one state, for one binding of the slots. A set of literals gives a true lemma if no row of a
- * reachable state contains it.
+ * The quantifiers (slots) of a lemma, together with all literals over their names. A <em>row</em>
+ * is the bit set of the literals that hold in one state, for one value of each bound name. If no
+ * row of a reachable state contains all of some literals, the negation of their conjunction is a
+ * lemma.
  */
 final class Template {
 

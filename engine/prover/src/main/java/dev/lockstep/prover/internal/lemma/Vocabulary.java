@@ -25,6 +25,9 @@ public final class Vocabulary {
   private static final int MAX_ATOMS = 192;
   private static final int MAX_RICH_ATOMS = 448;
 
+  /** The number of candidates that are tested, for each atom that may be kept. */
+  private static final int CANDIDATES_PER_ATOM = 4;
+
   private final ConcreteSpec spec;
   private final SplittableRandom random;
   private final boolean rich;
@@ -92,33 +95,40 @@ public final class Vocabulary {
    * Returns possible atoms, cheapest first. Those that mix sorts of numbers often hold by accident,
    * so only a rich vocabulary has them, and at a higher cost.
    */
-  private List<TypedTerm> candidates(List<Range> slots) {
+  private List<TypedTerm> candidates(List<Range> slots, int limit) {
     List<Range.Bound> bounds =
         IntStream.range(0, slots.size())
             .boxed()
             .flatMap(slot -> slots.get(slot).bounds(slot).stream())
             .toList();
     List<TypedTerm> atoms = new ArrayList<>();
-    for (TypedTerm atom : generator.atoms(slots)) {
+    List<TypedTerm> all = new ArrayList<>(generator.atoms(slots));
+    all.sort(Comparator.comparingInt(TypedTerm::cost));
+    int unmixed = 0;
+    // The test of the sorts is expensive, so it is skipped for the atoms beyond the limit.
+    for (int i = 0; i < all.size() && unmixed < limit; i++) {
+      TypedTerm atom = all.get(i);
       if (!sorts.mixes(atom.formula(), bounds)) {
         atoms.add(atom);
+        unmixed++;
       } else if (rich) {
         atoms.add(TypedTerm.condition(atom.formula(), MIXING_COST, atom));
       }
     }
     atoms.sort(Comparator.comparingInt(TypedTerm::cost));
-    return atoms;
+    return atoms.stream().limit(limit).toList();
   }
 
   /** Returns the atoms that use all of these slots. */
   AtomGroup group(List<Range> slots) {
+    int maxAtoms = rich ? MAX_RICH_ATOMS : MAX_ATOMS;
     return groups.computeIfAbsent(
         slots,
         key ->
             new AtomGroup(
                 slots,
-                candidates(slots),
-                rich ? MAX_RICH_ATOMS : MAX_ATOMS,
+                candidates(slots, CANDIDATES_PER_ATOM * maxAtoms),
+                maxAtoms,
                 tests,
                 spec.symbols(),
                 random));

@@ -117,7 +117,9 @@ public record DefaultSpec(Term formula, String text) {
     Definition definition = module.definitions().get(name);
     if (definition == null) {
       throw new TranslationException(
-          start(module), "%s %s is not defined in this module.".formatted(role, name));
+          start(module),
+          "%s %s is not defined in this module. Check its spelling, or define it."
+              .formatted(role, name));
     }
     if (!definition.parameters().isEmpty()) {
       throw new TranslationException(

@@ -2,6 +2,8 @@ package dev.lockstep.prover.internal.infer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.run.ObligationRunner;
 import dev.lockstep.prover.internal.run.ProofRun;
@@ -49,6 +51,22 @@ final class InferenceRunTest {
       Count(q, o) == (\\A v \\in q : o \\in ballots[v]) /\\ won' = won \\cup {o} /\\ UNCHANGED ballots
       Next == \\E o \\in Option : (\\E v \\in Voter : Cast(v, o)) \\/ \\E q \\in Quorum : Count(q, o)
       Safe == \\A a, b \\in won : a = b
+      """;
+
+  /** The guard counts the votes of the current term, but a lemma must count those of any term. */
+  private static final String TERMS =
+      """
+      INSTANCE FiniteSets
+      CONSTANT Node
+      ASSUME IsFiniteSet(Node)
+      VARIABLES term, votes, won
+      Init == term = [n \\in Node |-> 0] /\\ votes = {} /\\ won = {}
+      Vote(n, c, t) == /\\ t > term[n] /\\ term' = [term EXCEPT ![n] = t] /\\ UNCHANGED won
+                       /\\ votes' = votes \\cup {<<n, c, t>>}
+      Win(c) == /\\ 2 * Cardinality({n \\in Node : <<n, c, term[c]>> \\in votes}) > Cardinality(Node)
+                /\\ won' = won \\cup {<<c, term[c]>>} /\\ UNCHANGED <<term, votes>>
+      Next == \\E c \\in Node : Win(c) \\/ \\E n \\in Node, d \\in {0, 1} : Vote(n, c, term[c] + d)
+      Safe == \\A a, b \\in won : a[2] = b[2] => a[1] = b[1]
       """;
 
   private static final String MESSAGES =
@@ -117,13 +135,41 @@ final class InferenceRunTest {
   }
 
   @ParameterizedTest(name = "[{index}]")
-  @ValueSource(strings = {QUORUMS, MESSAGES, SEQUENCES, PROGRAM_COUNTERS})
+  @ValueSource(strings = {QUORUMS, TERMS, MESSAGES, SEQUENCES, PROGRAM_COUNTERS})
   @Tag("long")
   void the_missing_lemmas_are_found_and_proved(String body) throws Exception {
     InferenceResult result = infer(body, 2);
 
     assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.HOLDS);
     assertThat(result.lemmas()).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  @Tag("long")
+  void a_protocol_gets_the_assumptions_of_its_proof_but_not_its_lemmas() throws Exception {
+    Catalog catalog = Catalog.load();
+    try (SpecFiles files = catalog.extract(catalog.protocol("heartbeat-detector"))) {
+      ObligationRunner solving = new ObligationRunner(SOLVER, 2, SEED, 2, 1);
+      InferenceResult result =
+          new InferenceRun(
+                  InferenceRun.sourceOf(files), folder, solving, (activity, done, all) -> {})
+              .result(UNLIMITED);
+
+      assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.HOLDS);
+      assertThat(result.checked().orElseThrow().text())
+          .contains("ASSUME Delta \\in Nat")
+          .doesNotContain("HeartbeatFailureDetectorProof", "BoundHolds");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_missing_assumption_of_finiteness_ends_the_search_and_is_named() throws Exception {
+    InferenceResult result = infer(TERMS.replace("ASSUME IsFiniteSet(Node)", ""), 2);
+
+    assertThat(result.verdict()).as("seed %d", SEED).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.checked().orElseThrow().result().open())
+        .anyMatch(open -> open.obligation().title().contains("ASSUME IsFiniteSet"));
   }
 
   @Test
@@ -172,6 +218,7 @@ final class InferenceRunTest {
     InferenceResult result = run(TOKEN, 1, (activity, done, all) -> {}).result(Duration.ZERO);
 
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(result.notes()).contains("The time budget ran out.");
+    assertThat(result.notes())
+        .contains("The time budget ran out. Raise --budget-seconds, or try another --seed.");
   }
 }
