@@ -3,7 +3,7 @@
 # never builds, so the archive does not contain this file.
 #
 # The launcher sources this file. It provides the variables root, java_home, jar_dir and cds_archive, and the functions
-# say, create_cds_archive and create_check_cds_archive.
+# say and create_cds_archives.
 # shellcheck disable=SC2154
 
 build_dir=${jar_dir%/*}
@@ -50,8 +50,7 @@ build() {
   : >"$build_dir/new/built"
   run_maven || return 1
   install_jars || return 1
-  create_cds_archive "$cds_archive"
-  create_check_cds_archive
+  create_cds_archives
 }
 
 run_maven() {

@@ -4,16 +4,35 @@ import dev.lockstep.cli.internal.jar.TrainingRun;
 import java.io.IOException;
 
 /**
- * The training run from which the launcher creates the class data archive for {@code check} and
- * {@code tlc}. The archive holds the classes that this run loads.
+ * The training runs from which the launcher creates the class data archives for {@code check},
+ * {@code tlc} and short validations. The archives hold the classes that these runs load, and the
+ * lambdas that they link. Each run needs a JVM of its own, because the copy of TLC on the class
+ * path is used only once.
  */
 final class CheckTraining {
 
   private CheckTraining() {}
 
-  /** Checks a model that has a temporal property and a counterexample, and exits the JVM. */
+  /**
+   * Runs a command and exits the JVM.
+   *
+   * @param arguments {@code holds} or {@code violated}, to check a model with that verdict. Any
+   *     other arguments are a command, before which the classes for all operators are loaded
+   */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-    TrainingRun.preload();
-    Main.main(new String[] {"check", "two-phase-commit", "--model=blocking", "--engine=auto"});
+    switch (arguments[0]) {
+      case "holds" -> check(/* holds= */ true, "--workers=1", "--format=json");
+      // The second option is one that only picocli reads.
+      case "violated" -> check(/* holds= */ false, "--workers=2", "--color=never");
+      default -> {
+        TrainingRun.preload();
+        Start.main(arguments);
+      }
+    }
+  }
+
+  private static void check(boolean holds, String workers, String output) throws IOException {
+    String spec = "--spec=" + TrainingRun.writeModel(holds);
+    Start.main(new String[] {"check", spec, "--engine=auto", workers, output});
   }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.cli.internal.catalog.PinCommand;
 import dev.lockstep.cli.internal.catalog.SiteCommand;
 import dev.lockstep.cli.internal.catalog.VerifyCommand;
 import dev.lockstep.cli.internal.check.CheckCommand;
+import dev.lockstep.cli.internal.check.PlainCheck;
 import dev.lockstep.cli.internal.check.WorkerCommand;
 import dev.lockstep.cli.internal.cluster.ClusterCommand;
 import dev.lockstep.cli.internal.cluster.MaelstromCommand;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -195,6 +197,11 @@ public final class Main {
    * begin with none. Reading the options of all verbs takes a tenth of a second.
    */
   static CommandLine verbs(TerminalInfo terminal, List<String> words) {
+    Optional<CommandLine> plain = PlainCheck.of(words, new CommandOutput(terminal));
+    if (plain.isPresent()) {
+      return new CommandLine(CommandSpec.wrapWithoutInspection(new Main()).name("lockstep"))
+          .addSubcommand("check", plain.get());
+    }
     CommandLine command = new CommandLine(new Main(), new Factory(terminal));
     List<Class<?>> named =
         VERBS.stream()

@@ -140,10 +140,11 @@ class LauncherTest {
     assertThat(lockstep("validate", "raft", "run.ndjson").out()).doesNotContain(patched);
 
     Files.writeString(root.resolve("target/lockstep/app/patched.jar"), "classes");
-    Files.writeString(root.resolve("target/lockstep/app/validate-25.0.1.jsa"), "classes");
+    Files.writeString(root.resolve("target/lockstep/app/base-25.0.1.jsa"), "classes");
+    Files.writeString(root.resolve("target/lockstep/app/top-25.0.1.jsa"), "classes");
 
     assertThat(lockstep("validate", "raft", "run.ndjson").out())
-        .contains(patched, "/patched.jar:", "/validate-25.0.1.jsa\n");
+        .contains(patched, "/patched.jar:", "/base-25.0.1.jsa:", "/top-25.0.1.jsa\n");
     assertThat(lockstep("validate", "raft", "run.ndjson.gz").out()).doesNotContain(patched);
   }
 
@@ -160,13 +161,13 @@ class LauncherTest {
     assertThat(lockstep("check", "--spec", "My.tla").out()).doesNotContain(patched);
 
     Files.writeString(root.resolve("target/lockstep/app/patched.jar"), "classes");
-    Files.writeString(root.resolve("target/lockstep/app/check-25.0.1.jsa"), "classes");
+    Files.writeString(root.resolve("target/lockstep/app/base-25.0.1.jsa"), "classes");
 
     assertThat(lockstep("check", "--spec", "My.tla").out())
-        .contains(patched, "/patched.jar:", "/check-25.0.1.jsa\n");
+        .contains(patched, "/patched.jar:", "/base-25.0.1.jsa\n", "word -XX:+VerifySharedSpaces\n");
     assertThat(lockstep("tlc", "My").out()).contains(patched, "word -XX:+UseCondCardMark\n");
     assertThat(lockstep("check", "raft").out()).doesNotContain(patched);
-    assertThat(lockstep("validate", "--spec", "My.tla").out()).doesNotContain(patched);
+    assertThat(lockstep("watch", "--spec", "My.tla").out()).doesNotContain(patched);
   }
 
   @Test

@@ -30,10 +30,17 @@ final class PatchedJar {
 
   private PatchedJar() {}
 
-  /** Writes the jar. The only argument is the output file. */
+  /**
+   * Writes the jar. The first argument is the output file. Each further argument names a class of a
+   * library, whose {@linkplain OldClassFiles old class files} the jar gets in an upgraded form.
+   */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
+    Map<String, byte[]> files = classes();
+    for (int i = 1; i < arguments.length; i++) {
+      files.putAll(OldClassFiles.upgradeJarOf(arguments[i]));
+    }
     try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(Path.of(arguments[0])))) {
-      for (Map.Entry<String, byte[]> file : classes().entrySet()) {
+      for (Map.Entry<String, byte[]> file : files.entrySet()) {
         jar.putNextEntry(new ZipEntry(file.getKey()));
         jar.write(file.getValue());
       }

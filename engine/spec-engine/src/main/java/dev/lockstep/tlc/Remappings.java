@@ -22,8 +22,8 @@ import java.util.Set;
  * the JVM would call, such as a finalizer, is renamed. Only names in the constant pool change,
  * never TLC's code.
  *
- * <p>Names are also replaced for two other purposes: to let a name in a configuration stand for any
- * value, and to keep TLC from dropping bits of the characters in strings.
+ * <p>Names are also replaced for three other purposes: to let a name in a configuration stand for
+ * any value, to keep TLC from dropping bits of the characters in strings, and to start faster.
  */
 final class Remappings {
 
@@ -51,8 +51,19 @@ final class Remappings {
   private static final Map<String, String> NO_RETRY =
       Map.of("java/lang/OutOfMemoryError", "java/lang/UnknownError");
 
+  /** The class that prints TLC's messages. */
+  private static final String MESSAGES = "tlc2.output.MP";
+
+  private static final Map<String, String> MESSAGE_FORMATS =
+      Map.of(
+          "java/text/SimpleDateFormat", BRIDGE_PACKAGE + "MessageFormats$Times",
+          "Ljava/text/SimpleDateFormat;", "L" + BRIDGE_PACKAGE + "MessageFormats$Times;",
+          "java/text/DecimalFormat", BRIDGE_PACKAGE + "MessageFormats$Numbers",
+          "Ljava/text/DecimalFormat;", "L" + BRIDGE_PACKAGE + "MessageFormats$Numbers;");
+
   private static final Map<String, Map<String, String>> BY_CLASS =
       Map.ofEntries(
+          Map.entry(MESSAGES, MESSAGE_FORMATS),
           Map.entry("tlc2.tool.fp.FPSet", REMOTE),
           Map.entry("tlc2.tool.fp.MultiFPSet", REMOTE),
           Map.entry("tlc2.tool.distributed.TLCServer", REMOTE),
@@ -121,6 +132,14 @@ final class Remappings {
   /** Returns the names of the classes in which names are replaced. */
   static Set<String> classes() {
     return BY_CLASS.keySet();
+  }
+
+  /**
+   * Like {@link #apply(String, byte[])}, for a class of the given TLC. Another release than the
+   * bundled one keeps the JDK's formats, because it may call methods that the replacements lack.
+   */
+  static byte[] apply(String name, byte[] bytes, Tlc tlc) {
+    return name.equals(MESSAGES) && !tlc.isBundled() ? bytes : apply(name, bytes);
   }
 
   /**

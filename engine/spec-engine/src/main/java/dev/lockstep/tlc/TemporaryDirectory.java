@@ -2,10 +2,13 @@ package dev.lockstep.tlc;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +35,7 @@ public final class TemporaryDirectory implements AutoCloseable {
     try {
       // The JDK reads the property only once, but TLC's option -metadir changes it later.
       Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-      TemporaryDirectory made = new TemporaryDirectory(Files.createTempDirectory(parent, prefix));
+      TemporaryDirectory made = new TemporaryDirectory(createIn(parent, prefix));
       // A run that the user interrupts may have written a lot of data by then.
       Runtime.getRuntime().addShutdownHook(made.atExit);
       return made;
@@ -45,6 +48,29 @@ public final class TemporaryDirectory implements AutoCloseable {
       named.initCause(e);
       throw new UncheckedIOException(named);
     }
+  }
+
+  /**
+   * Creates a new directory that only its owner can use. {@link Files#createTempDirectory} first
+   * starts the JDK's security providers to choose a name, which is slow. The name need not be
+   * secret, because an existing file or link is never used.
+   */
+  private static Path createIn(Path parent, String prefix) throws IOException {
+    if (parent.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      String name = prefix + Long.toUnsignedString(ThreadLocalRandom.current().nextLong());
+      Path folder = parent.resolve(name);
+      // The JDK rejects a prefix that contains a separator.
+      if (parent.equals(folder.getParent())) {
+        try {
+          return Files.createDirectory(
+              folder,
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } catch (FileAlreadyExistsException taken) {
+          return Files.createTempDirectory(parent, prefix);
+        }
+      }
+    }
+    return Files.createTempDirectory(parent, prefix);
   }
 
   /** Returns the path of the directory. */

@@ -164,7 +164,9 @@ final class TlcClassLoader extends ClassLoader {
     boolean isPatched = tlc.isBundled() && ClassFiles.BUNDLED_TLC.isPatched();
     try {
       return classFile(name)
-          .map(bytes -> isPatched ? bytes : Remappings.apply(name, Patches.apply(name, bytes, tlc)))
+          .map(
+              bytes ->
+                  isPatched ? bytes : Remappings.apply(name, Patches.apply(name, bytes, tlc), tlc))
           .orElseThrow(() -> new ClassNotFoundException(name));
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);

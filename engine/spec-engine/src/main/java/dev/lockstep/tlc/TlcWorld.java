@@ -44,6 +44,20 @@ final class TlcWorld {
       List.of("tlc2.module.Bags", "tlc2.module.Sequences");
 
   /**
+   * Listed classes whose initialisers are slow, and which Lockstep's engine rarely needs. They
+   * create no strings of TLA+, so the time of their initialisation affects no result. The copy on
+   * the class path has no snapshot, and initialises them at their first use.
+   */
+  static final List<String> DEFERRED_CLASSES =
+      List.of(
+          "tlc2.output.Messages",
+          "tlc2.tool.fp.DiskFPSet",
+          "tlc2.tool.fp.OffHeapDiskFPSet",
+          "tlc2.tool.fp.management.DiskFPSetMXWrapper",
+          "tlc2.tool.liveness.LiveWorker",
+          "tlc2.util.Combinatorics");
+
+  /**
    * The maximum number of idle copies in the pool. The classes of one copy take about ten
    * megabytes.
    */
@@ -77,6 +91,9 @@ final class TlcWorld {
     this.loader = loader;
     List<String> names = new ArrayList<>(names());
     names.addAll(REGISTERING_CLASSES);
+    if (!(loader instanceof TlcClassLoader)) {
+      names.removeAll(DEFERRED_CLASSES);
+    }
     if (!tlc.isBundled()) {
       names.addAll(names(STATEFUL_CLASSES_18));
       names.removeIf(name -> loader.getResource(name.replace('.', '/') + ".class") == null);

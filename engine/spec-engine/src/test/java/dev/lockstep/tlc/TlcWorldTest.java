@@ -188,6 +188,17 @@ class TlcWorldTest {
   }
 
   @Test
+  void the_deferred_classes_create_no_strings_of_tla() throws Exception {
+    TlcClassLoader loader = new TlcClassLoader();
+    for (String name : TlcWorld.DEFERRED_CLASSES) {
+      Class.forName(name, /* initialize= */ true, loader);
+    }
+
+    assertThat(TlcWorld.names()).containsAll(TlcWorld.DEFERRED_CLASSES);
+    assertThat(loader.defined()).extracting(Class::getName).doesNotContain("util.UniqueString");
+  }
+
+  @Test
   void no_class_of_a_world_has_a_finalizer() throws Exception {
     TlcClassLoader loader = new TlcClassLoader();
     for (String name : classes()) {

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.jar;
 
+import dev.lockstep.tlc.TemporaryDirectory;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URL;
@@ -52,6 +53,46 @@ public final class TrainingRun {
   private static final String CONFIG =
       "SPECIFICATION Spec CONSTANT Node = {a, b} INVARIANT TypeOK PROPERTY Drains\n";
 
+  /** A spec with the usual operators of protocols, and without Java operators that read files. */
+  private static final String PROTOCOL =
+      """
+      ---- MODULE Training ----
+      EXTENDS Integers, Sequences, FiniteSets, TLC
+      CONSTANTS Node, Max
+      ASSUME Max \\in Nat /\\ IsFiniteSet(Node)
+      VARIABLES phase, log, sent, round
+      vars == <<phase, log, sent, round>>
+      Quorum == {q \\in SUBSET Node : 2 * Cardinality(q) > Cardinality(Node)}
+      Message == [from : Node, round : 0 .. Max]
+      RECURSIVE Sum(_)
+      Sum(s) == IF s = <<>> THEN 0 ELSE Head(s).round + Sum(Tail(s))
+      Init == /\\ phase = [n \\in Node |-> "idle"]
+              /\\ log = <<>> /\\ sent = {} /\\ round \\in 0 .. 1
+      Send(n) == LET m == [from |-> n, round |-> round] IN
+                 /\\ phase[n] = "idle"
+                 /\\ phase' = [phase EXCEPT ![n] = "sent"]
+                 /\\ log' = Append(log, m) /\\ sent' = sent \\cup {m}
+                 /\\ UNCHANGED round
+      Decide == /\\ \\E q \\in Quorum : \\A n \\in q : \\E m \\in sent : m.from = n
+                /\\ round' = CASE round < Max -> round + 1 [] OTHER -> CHOOSE r \\in 0 .. Max : r < 1
+                /\\ phase' = [n \\in DOMAIN phase |-> "idle"]
+                /\\ log' = SubSeq(log \\o log, 1, 0) /\\ sent' = sent \\ sent
+      Next == Decide \\/ \\E n \\in Node : Send(n)
+      Spec == Init /\\ [][Next]_vars /\\ SF_vars(Decide) /\\ \\A n \\in Node : WF_vars(Send(n))
+      TypeOK == /\\ phase \\in [Node -> {"idle", "sent"}]
+                /\\ log \\in Seq(Message) /\\ sent \\subseteq Message /\\ Sum(log) \\in Nat
+                /\\ {log[i].from : i \\in 1 .. Len(log)} = {n \\in Node : phase[n] # "idle"}
+      Bounded == round <= Max
+      Moves == /\\ [][round' # round => sent' = {}]_vars
+               /\\ []<>(log = <<>>)
+               /\\ \\A n \\in Node : phase[n] = "sent" ~> phase[n] = "idle"
+      Rests == <>[](log = <<>>)
+      ====
+      """;
+
+  private static final String PROTOCOL_CONFIG =
+      "SPECIFICATION Spec CONSTANTS Node = {a, b} Max = 2 INVARIANT TypeOK CONSTRAINT Bounded";
+
   private TrainingRun() {}
 
   /** Loads the classes for operators and values, of which one model would load only some. */
@@ -68,6 +109,18 @@ public final class TrainingRun {
         }
       }
     }
+  }
+
+  /**
+   * Writes a model of a small protocol, and returns the file of its module.
+   *
+   * @param holds whether the model satisfies its temporal property
+   */
+  public static Path writeModel(boolean holds) throws IOException {
+    Path folder = TemporaryDirectory.create("lockstep-training-").path();
+    String property = holds ? "Moves" : "Rests";
+    Files.writeString(folder.resolve("Training.cfg"), PROTOCOL_CONFIG + " PROPERTY " + property);
+    return Files.writeString(folder.resolve("Training.tla"), PROTOCOL);
   }
 
   /** Writes a model that violates a temporal property, and returns TLC's arguments for it. */

@@ -115,6 +115,17 @@ public final class CommandOutput {
     this.terminal = terminal;
   }
 
+  /** Sets the verb, for a command line that picocli does not read. */
+  public void setVerb(CommandSpec verb) {
+    this.verb = verb;
+  }
+
+  /** Sets the value of {@code --format}, and returns whether it is the name of a format. */
+  public boolean setFormat(String name) {
+    format = name.equals("json") ? Format.JSON : Format.TEXT;
+    return name.equals(word(format));
+  }
+
   /** Returns whether the verb prints a JSON document instead of text. */
   public boolean isJson() {
     return format == Format.JSON;
@@ -362,7 +373,7 @@ public final class CommandOutput {
     }
     if (pendingDocument != null) {
       // Build the whole text before printing any of it, because memory may run out meanwhile.
-      String text = pendingDocument.toPrettyString();
+      String text = JsonText.of(pendingDocument);
       finished = true;
       out().println(text);
     }

@@ -156,7 +156,7 @@ final class NestedSpec {
       return formula.instances(tool, Integer.MAX_VALUE);
     }
     ContextualFormula inner = formula.opcode() > 0 ? formula.branch(tool) : null;
-    if (formula.equals(inner)) {
+    if (inner != null && formula.equals(inner)) {
       return List.of();
     }
     inner = inner == null ? formula.expanded(tool) : inner;
