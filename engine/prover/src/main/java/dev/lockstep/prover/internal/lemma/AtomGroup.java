@@ -8,6 +8,7 @@ import dev.lockstep.prover.internal.concrete.Frame;
 import dev.lockstep.prover.internal.concrete.State;
 import dev.lockstep.prover.internal.concrete.Symbols;
 import dev.lockstep.prover.internal.formula.Formulas;
+import dev.lockstep.tlc.internal.term.Operator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -35,7 +36,7 @@ final class AtomGroup {
     UNDEFINED
   }
 
-  private record Compiled(TypedTerm atom, BitSet variables, Code guard, Code code) {
+  private record Compiled(TypedTerm atom, BitSet variables, boolean counts, Code guard, Code code) {
 
     Outcome outcome(Frame frame) {
       try {
@@ -129,6 +130,7 @@ final class AtomGroup {
     return new Compiled(
         atom,
         atom.formula().variables(),
+        atom.formula().mentions(part -> part.is(Operator.CARDINALITY)),
         compiler.compile(Formulas.and(atom.guards())),
         compiler.compile(atom.formula()));
   }
@@ -164,6 +166,11 @@ final class AtomGroup {
 
   TypedTerm atomOf(int literal) {
     return atoms.get(literal / 2).atom();
+  }
+
+  /** Returns whether a literal uses the size of a set. */
+  boolean counts(int literal) {
+    return atoms.get(literal / 2).counts();
   }
 
   BitSet variablesOf(int literal) {

@@ -31,6 +31,12 @@ final class Template {
   /** The extra cost of a literal that makes the lemma claim that something exists. */
   private static final int EXISTENCE_COST = 5;
 
+  /**
+   * The extra cost of a premise about the size of a set. A lemma with such a premise often holds
+   * only because the instances are small, and the solver can rarely refute it.
+   */
+  private static final int COUNTING_COST = 15;
+
   /** The literals of a group, applied to some of the slots, from bit {@code offset} of a row on. */
   private record Part(AtomGroup group, List<Integer> slots, int offset) {}
 
@@ -157,6 +163,9 @@ final class Template {
           atom.formula().unfolded() instanceof Formula.Binder binder
               && (binder.kind() == Term.Binder.Kind.EXISTS) != isPositive(literal);
       cost += LITERAL_COST + atom.cost() + (claimsExistence ? EXISTENCE_COST : 0);
+      if (isPositive(literal) && part.group().counts(literal - part.offset())) {
+        cost += COUNTING_COST;
+      }
     }
     return cost;
   }
