@@ -41,6 +41,7 @@ public final class CompiledConjuncts {
     Term[] operands = term.operands();
     ExpressionNode[] conjuncts = new ExpressionNode[operands.length];
     long[] reads = new long[operands.length];
+    int ownWork = operands.length;
     for (int i = 0; i < operands.length; i++) {
       long parts = changes.reads(operands[i]);
       // A conjunct that reads nothing must still be evaluated if there is no base state.
@@ -49,10 +50,11 @@ public final class CompiledConjuncts {
               ? StateChanges.EXTRA
               : parts == 0 ? StateChanges.ALL_PARTS : parts;
       conjuncts[i] = compile(operands[i]);
+      ownWork += conjuncts[i] instanceof Memo ? 0 : operands[i].cost();
     }
     JunctionNode junction = new JunctionNode(operands, conjuncts, false, compiler);
     junction.skipUnchanged(changes, reads);
-    return new Memo(junction, compiler.freeSlots.of(term), term.cost(), term, compiler);
+    return new Memo(junction, compiler.freeSlots.of(term), ownWork, term, compiler);
   }
 
   /** Prepares for a state that is compared with one in which all predicates hold. */

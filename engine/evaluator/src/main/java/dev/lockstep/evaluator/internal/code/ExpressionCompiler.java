@@ -36,6 +36,8 @@ final class ExpressionCompiler {
   /** The number of operands after which a disjunction absorbs no further disjunctions. */
   private static final int MAX_FLATTENED = 64;
 
+  private static final int OWN_WORK_DEPTH = 2;
+
   final WarningTracker warnings = new WarningTracker();
   final ActionTracker actions = new ActionTracker();
   final FreeSlots freeSlots = new FreeSlots();
@@ -72,10 +74,27 @@ final class ExpressionCompiler {
     }
     ExpressionNode memo = memos.get(term);
     if (memo == null) {
-      memo = new Memo(compileWithoutMemo(term), slots, term.cost(), term, this);
+      memo = new Memo(compileWithoutMemo(term), slots, ownWork(term, OWN_WORK_DEPTH), term, this);
       memos.put(term, memo);
     }
     return memo;
+  }
+
+  /**
+   * Estimates the work of a compiled term without its operands that have memos. Expensive operands
+   * without a memo are followed to the given depth.
+   */
+  private int ownWork(Term term, int depth) {
+    long work = term.op().cost();
+    for (Term operand : term.operands()) {
+      if (!memos.containsKey(operand)) {
+        work +=
+            operand.cost() < EXPENSIVE_COST || depth == 0
+                ? Math.min(operand.cost(), EXPENSIVE_COST)
+                : ownWork(operand, depth - 1);
+      }
+    }
+    return (int) Math.min(work, term.cost());
   }
 
   /**

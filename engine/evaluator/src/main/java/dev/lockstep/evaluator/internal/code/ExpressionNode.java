@@ -37,7 +37,7 @@ abstract class ExpressionNode {
 
   private Value dispatch(Value[] frame) {
     ExpressionNode node = this;
-    if (node instanceof Memo memo) {
+    while (node instanceof Memo memo) {
       if (memo.isDue()) {
         return memo.lookUp(frame);
       }
@@ -67,7 +67,7 @@ abstract class ExpressionNode {
 
   private boolean dispatchTest(Value[] frame) {
     ExpressionNode node = this;
-    if (node instanceof Memo memo) {
+    while (node instanceof Memo memo) {
       if (memo.isDue()) {
         return memo.lookUp(frame).asBoolean();
       }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * turn in the slot of the loop variable, and restores the slot's old value after the loop.
  */
 final class LoopNodes {
+  private static final Value[] NO_ITEMS = {};
 
   private final int slot;
   private final ExpressionNode collection;
@@ -190,13 +191,17 @@ final class LoopNodes {
       Value evaluate(Value[] frame) {
         Value all = collection.value(frame);
         Value[] items = items(all);
-        Value[] kept = new Value[items.length];
+        // Most filters keep few items, so the array starts small.
+        Value[] kept = NO_ITEMS;
         int size = 0;
         Value outer = frame[slot];
         try {
           for (Value item : items) {
             frame[slot] = item;
             if (body.test(frame)) {
+              if (size == kept.length) {
+                kept = Sets.copy(kept, Math.min(4 * size + 2, items.length));
+              }
               kept[size++] = item;
             }
           }

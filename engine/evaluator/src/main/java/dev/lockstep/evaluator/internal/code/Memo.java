@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * An expression node that caches the values of another node. The cache key is a hash of the slots
  * (the evaluator's variables) that the expression reads. Caching pays because most expressions read
  * few variables, and those variables take few distinct values even if there are many states. If the
- * slots take many values, the memo hashes only those parts of the slots that the expression depends
- * on. {@link MemoInputFinder} finds these parts.
+ * slots take many values, the memo puts a second memo between itself and the node. The key of that
+ * memo hashes only those parts of the slots that the expression depends on, which {@link
+ * MemoInputFinder} finds. Such a key has more hits, but takes longer to compute.
  *
  * <p>The cache is a direct-mapped table, so a new entry replaces the entry that has the same index.
  * The memo reviews the size of the table after every n misses, where n is the number of entries in
@@ -27,7 +28,7 @@ final class Memo extends ExpressionNode {
   private static final int CACHED_SIZE = 256;
 
   /** The work of a miss that justifies a table larger than {@link #CACHED_SIZE}. */
-  private static final int MIN_WORK_OF_LARGE_TABLE = 32;
+  private static final int MIN_WORK_OF_LARGE_TABLE = 20;
 
   private static final int GROWTH = 4;
   private static final int MIN_MISSES_TO_REVIEW = 4;
@@ -38,12 +39,7 @@ final class Memo extends ExpressionNode {
 
   private static final int LARGE_LOOKUP_WORK = 12;
   private static final int STORE_WORK = 4;
-
-  /** The maximum work of a node itself. Its expensive operands have memos, which count theirs. */
-  private static final int MAX_OWN_WORK = 10;
-
-  /** The maximum work of a node with a call. The meter does not see into a foreign operator. */
-  private static final int MAX_OWN_WORK_WITH_CALL = 200;
+  private static final int INPUT_WORK = 2;
 
   /** The number of hits for each miss at which the table stops growing. */
   private static final int TARGET_HITS_PER_MISS = 32;
@@ -58,9 +54,10 @@ final class Memo extends ExpressionNode {
   private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
   private static final Value[] NO_VALUES = {};
 
-  final ExpressionNode node;
+  ExpressionNode node;
   private final int[] slots;
-  private final int ownWork;
+  private int ownWork;
+  private final int keyWork;
   private final WorkMeter meter;
   private final ExpressionCompiler compiler;
 
@@ -73,7 +70,7 @@ final class Memo extends ExpressionNode {
   /** The node's term, or null once the memo has looked for a finer key. */
   private @Nullable Term unrefinedTerm;
 
-  private MemoInput @Nullable [] inputs;
+  private final MemoInput @Nullable [] inputs;
   private long[] keys = new long[1];
   private Value[] values;
 
@@ -88,22 +85,41 @@ final class Memo extends ExpressionNode {
   /** The number of further evaluations that bypass this memo. */
   private long bypasses;
 
-  /** Creates a memo for a node. {@code term} is null if the node was not compiled from a term. */
+  /**
+   * Creates a memo for a node. {@code term} is null if the node was not compiled from a term.
+   *
+   * @param ownWork the work of the node, apart from the memos and loops in it, which count their
+   *     own
+   */
   Memo(
       ExpressionNode node,
       int[] slots,
-      int cost,
+      int ownWork,
       @Nullable Term term,
       ExpressionCompiler compiler) {
     this.node = node;
     this.slots = slots;
-    this.ownWork =
-        Math.min(cost, term != null && term.hasCall() ? MAX_OWN_WORK_WITH_CALL : MAX_OWN_WORK);
+    this.ownWork = ownWork;
     this.meter = compiler.meter;
     this.compiler = compiler;
     this.unrefinedTerm = term;
     this.isBoolean = term != null && term.isBoolean();
     this.values = isBoolean ? NO_VALUES : new Value[1];
+    this.inputs = null;
+    this.keyWork = slots.length;
+  }
+
+  /** Creates a memo with a finer key for the node of another memo. */
+  private Memo(Memo coarse, MemoInput[] inputs) {
+    this.node = coarse.node;
+    this.slots = coarse.slots;
+    this.ownWork = coarse.ownWork;
+    this.meter = coarse.meter;
+    this.compiler = coarse.compiler;
+    this.isBoolean = coarse.isBoolean;
+    this.values = isBoolean ? NO_VALUES : new Value[1];
+    this.inputs = inputs;
+    this.keyWork = INPUT_WORK * inputs.length;
   }
 
   private long key(Value[] frame) {
@@ -118,12 +134,8 @@ final class Memo extends ExpressionNode {
     return key;
   }
 
-  /**
-   * Computes the finer key. Its seed differs from that of the key over slots, because entries with
-   * the old keys are still in the table.
-   */
   private static long key(MemoInput[] inputs, Value[] frame) {
-    long key = -HASH_MULTIPLIER;
+    long key = HASH_MULTIPLIER;
     for (MemoInput input : inputs) {
       key = combine(key, input.hash(frame));
     }
@@ -162,7 +174,7 @@ final class Memo extends ExpressionNode {
       return miss(key, frame);
     }
     hits++;
-    meter.work += LOOKUP_WORK + slots.length;
+    meter.work += LOOKUP_WORK + keyWork;
     return isBoolean ? Value.of(entry != key) : values[bucket];
   }
 
@@ -172,6 +184,7 @@ final class Memo extends ExpressionNode {
         isBoolean ? Value.of(node.test(frame)) : compiler.interner.intern(node.value(frame));
     meter.work += ownWork + value.items().length / 2;
     missedWork += meter.work - before;
+    meter.work += LOOKUP_WORK + keyWork;
     storedBytes += isBoolean ? 0 : 4L * value.weight();
     if (++misses > missesToReview || storedBytes > grantedBytes) {
       review();
@@ -191,17 +204,18 @@ final class Memo extends ExpressionNode {
     long work = missedWork / misses;
     int maxSize = work < MIN_WORK_OF_LARGE_TABLE ? CACHED_SIZE : MAX_SIZE;
     int wanted = size == 1 || hits < TARGET_HITS_PER_MISS * misses ? GROWTH * size : size;
-    boolean isRefined = wanted > Math.min(maxSize, compiler.thresholds.maxCoarseSize()) && refine();
+    if (wanted > compiler.thresholds.maxCoarseSize() && refine()) {
+      // The next review shows what a miss costs with the second memo.
+      wanted = size;
+    }
     long entryBytes = ENTRY_BYTES + 2 * storedBytes / misses;
     long granted =
         compiler.budget.exchange(
             size > 1 ? grantedBytes : 0, Math.min(wanted, maxSize) * entryBytes);
     int next = Math.max(1, Integer.highestOneBit((int) (granted / entryBytes)));
-    long lookupWork =
-        (size > CACHED_SIZE ? LARGE_LOOKUP_WORK : LOOKUP_WORK)
-            + (inputs == null ? slots.length : 2L * inputs.length);
+    int lookupWork = (size > CACHED_SIZE ? LARGE_LOOKUP_WORK : LOOKUP_WORK) + keyWork;
     boolean pays = (double) hits * work >= (hits + misses) * lookupWork + misses * STORE_WORK;
-    if (next == size && !isRefined && !pays) {
+    if (next == size && !pays) {
       bypasses = (PAUSE_PER_ENTRY * Math.max(size, CACHED_SIZE)) << Math.min(2 * pauses++, 20);
       next = 1;
     }
@@ -221,9 +235,13 @@ final class Memo extends ExpressionNode {
     if (unrefinedTerm == null) {
       return false;
     }
-    inputs = compiler.finerKey(unrefinedTerm);
+    MemoInput[] finer = compiler.finerKey(unrefinedTerm);
     unrefinedTerm = null;
-    return inputs != null;
+    if (finer != null) {
+      node = new Memo(this, finer);
+      ownWork = 0;
+    }
+    return finer != null;
   }
 
   private void resize(int size) {

@@ -38,11 +38,28 @@ final class MemoInput {
   /** The key of a function application, and null for other inputs. */
   private final @Nullable KeyFinder argument;
 
+  /**
+   * The slots that determine this input, or -1 if there are more than two. They may be the same.
+   */
+  private final int firstSlot;
+
+  private final int secondSlot;
+
+  // The values of these slots when this input was last read, and the result. Many memos read the
+  // same input in one state, and consecutive states share most variables.
+  private @Nullable Value lastFirst;
+  private @Nullable Value lastSecond;
+  private @Nullable Value lastValue;
+
   MemoInput(
       Term path,
       @Nullable MemoInput whole,
       @Nullable MemoInput key,
-      SetIndex.@Nullable Selection selection) {
+      SetIndex.@Nullable Selection selection,
+      int[] slots) {
+    boolean isCached = slots.length == 1 || slots.length == 2;
+    this.firstSlot = isCached ? slots[0] : -1;
+    this.secondSlot = isCached ? slots[slots.length - 1] : -1;
     this.path = path;
     this.whole = whole;
     this.key = key;
@@ -60,7 +77,22 @@ final class MemoInput {
   }
 
   private @Nullable Value value(Value[] frame) {
-    return slot >= 0 ? frame[slot] : whole == null ? constant : partOf(whole.value(frame), frame);
+    if (whole == null) {
+      return slot >= 0 ? frame[slot] : constant;
+    }
+    return firstSlot >= 0 && frame[firstSlot] == lastFirst && frame[secondSlot] == lastSecond
+        ? lastValue
+        : read(whole, frame);
+  }
+
+  private @Nullable Value read(MemoInput container, Value[] frame) {
+    Value value = partOf(container.value(frame), frame);
+    if (firstSlot >= 0) {
+      lastFirst = frame[firstSlot];
+      lastSecond = frame[secondSlot];
+      lastValue = value;
+    }
+    return value;
   }
 
   private @Nullable Value partOf(@Nullable Value value, Value[] frame) {

@@ -83,7 +83,8 @@ final class MemoInputFinder {
               path,
               count > 0 ? input(path.operand(whole)) : null,
               count > 1 ? input(path.operand(1 - whole)) : null,
-              null);
+              null,
+              compiler.freeSlots.of(path));
       known.put(path, input);
     }
     return input;
@@ -117,7 +118,8 @@ final class MemoInputFinder {
     if (selection != null) {
       Term set = SelectionFinder.collection(term);
       MemoInput input =
-          known.getOrDefault(selection, new MemoInput(set, input(set), null, selection));
+          known.getOrDefault(
+              selection, new MemoInput(set, input(set), null, selection, new int[0]));
       known.put(selection, input);
       inputs.add(input);
     }

@@ -31,9 +31,9 @@ final class OptimizationThresholds {
     return isEager ? 4 : 4096;
   }
 
-  /** Returns the table size beyond which a {@link Memo} switches to its finer key. */
+  /** Returns the table size beyond which a {@link Memo} adds a memo with a finer key. */
   int maxCoarseSize() {
-    return isEager ? 1 : 1024;
+    return isEager ? 1 : 256;
   }
 
   /** Returns the minimum cost that a term must have for each input of a finer key. */

@@ -222,6 +222,11 @@ public enum Op {
     return this == COMPOSED || this == ACTION_COMPOSED;
   }
 
+  /** Returns the {@link Term#cost} of this operation without its operands. */
+  public int cost() {
+    return cost;
+  }
+
   public Form form() {
     return form;
   }

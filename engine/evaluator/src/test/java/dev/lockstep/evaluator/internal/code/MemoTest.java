@@ -24,7 +24,7 @@ final class MemoTest {
             return Sets.range(frame[0].asInteger(), frame[1].asInteger());
           }
         };
-    return new Memo(range, new int[] {0, 1}, 50, null, compiler);
+    return new Memo(range, new int[] {0, 1}, 3, null, compiler);
   }
 
   private static void evaluateRandomRanges(Memo memo, int times) {
