@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code prove} on modules that were written for TLAPS, or that have no theorem. */
 @Tag("ci")
@@ -235,6 +236,69 @@ final class ProveTlapsModulesTest {
             "liveness",
             "left out: Sets (My.tla:12:1)",
             "does not use the assumption at My.tla:9:1");
+  }
+
+  @Test
+  void the_replacement_of_a_group_of_invariants_is_model_checked() throws IOException {
+    Files.writeString(folder.resolve("My.cfg"), "CONSTANT Inv <- Other");
+
+    CommandRun run =
+        prove(
+            PAIR
+                + """
+                Equal == a = b
+                Inv == Equal /\\ Safe
+                Other == a < 2
+                THEOREM Init /\\ [][Next]_vars => []Inv
+                """);
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out()).contains("but Inv is false for the spec that the configuration");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "FRequires(n) == n > 5",
+        "FRequires(n) == TRUE FEquals(n) == F(n) = 1",
+        "RECURSIVE G(_) G(n) == G(n - 1) GDecreases(n) == G(n + 1) < G(n)"
+      })
+  void a_definition_may_have_the_name_of_a_contract_by_chance(String definitions)
+      throws IOException {
+    prove(PAIR + "F(n) == n + 1\n" + definitions + "\nInv == F(a) > 0", "--invariant", "Inv")
+        .assertSucceeded()
+        .contains("named like contracts");
+  }
+
+  @Test
+  void a_lemma_is_not_proved_as_stated_by_a_contract_that_holds_only_when_reachable()
+      throws IOException {
+    prove(
+            """
+            VARIABLE a
+            F(n) == n
+            FRequires(n) == TRUE
+            FEquals(n) == 0
+            TypeOK == a \\in Nat
+            Zero == F(a) = 0
+            LEMMA TypeOK => Zero
+            THEOREM a = 0 /\\ [][a' = a]_a => [](TypeOK /\\ Zero)
+            """)
+        .assertSucceeded()
+        .contains("only for reachable states");
+  }
+
+  @Test
+  void enabled_is_refused_if_an_instance_reaches_it_through_a_module_without_variables()
+      throws IOException {
+    Files.writeString(folder.resolve("Lib.tla"), "---- MODULE Lib ----\nCan(A) == ENABLED A\n====");
+    Files.writeString(
+        folder.resolve("Two.tla"),
+        "---- MODULE Two ----\nEXTENDS Lib\nVARIABLES x, y\nP == Can(x' = 1 /\\ y' = 2)\n====");
+
+    prove(PAIR + "I == INSTANCE Two WITH x <- a, y <- a\nTHEOREM Init /\\ [][Next]_vars => []~I!P")
+        .assertBadInput()
+        .contains("ENABLED in an instantiated module");
   }
 
   @Test

@@ -165,7 +165,8 @@ public final class SmallModel {
     for (TheoremGroup group : TheoremGroup.of(proof)) {
       SmallModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
       Optional<ProofCounterexample> found =
-          new TheoremCrossCheck(group, seed, warnings::add)
+          new TheoremCrossCheck(
+                  group.withReplaced(given.replacedDefinitions()), seed, warnings::add)
               .violationIn(
                   smaller(config, group)
                       .orElse(config)

@@ -26,13 +26,15 @@ import java.util.stream.Stream;
  * @param isComplete whether this group captures every condition that the theorems put on
  *     behaviours, except for fairness
  * @param claims the claims of the theorems, including the conclusions of lemmas
+ * @param conclusions the conclusions of the theorems, as they are written
  */
 record TheoremGroup(
     Place place,
     List<Term> premises,
     List<Term> restrictions,
     boolean isComplete,
-    List<Claim> claims) {
+    List<Claim> claims,
+    List<Term> conclusions) {
 
   static List<TheoremGroup> of(Proof proof) {
     return proof.theorems().stream()
@@ -90,11 +92,44 @@ record TheoremGroup(
         first.conditions().stream().filter(one -> !TermSyntax.isTemporal(one)).toList(),
         restrictions,
         complete,
-        List.copyOf(claims.values()));
+        List.copyOf(claims.values()),
+        theorems.stream().map(one -> TermSyntax.operand(one.statement().formula(), 1)).toList());
   }
 
   TheoremGroup withClaims(List<Claim> others) {
-    return new TheoremGroup(place, premises, restrictions, isComplete, others);
+    return new TheoremGroup(place, premises, restrictions, isComplete, others, conclusions);
+  }
+
+  /**
+   * Returns a copy that also claims the replaced state predicates in the conclusions. A group of
+   * invariants is otherwise checked only by its members, which its replacement does not affect.
+   */
+  TheoremGroup withReplaced(List<String> names) {
+    List<Claim> all = new ArrayList<>(claims);
+    conclusions.stream()
+        .flatMap(conclusion -> replacedIn(conclusion, Claim.Kind.INITIALLY, names))
+        .filter(
+            one ->
+                claims.stream()
+                    .noneMatch(old -> old.kind() == one.kind() && old.name().equals(one.name())))
+        .forEach(all::add);
+    return withClaims(all);
+  }
+
+  private static Stream<Claim> replacedIn(Term formula, Claim.Kind kind, List<String> names) {
+    return switch (formula) {
+      case Term.Call call when call.arguments().isEmpty() ->
+          names.contains(call.definition().name())
+                  && !TermSyntax.isTemporal(call)
+                  && !TermSyntax.isAction(call)
+              ? Stream.of(new Claim(call.definition().name(), kind, call, false))
+              : replacedIn(call.definition().body(), kind, names);
+      case Term.Operation and when and.operator() == Operator.AND ->
+          and.operands().stream().flatMap(part -> replacedIn(part, kind, names));
+      case Term.Operation always when always.operator() == Operator.ALWAYS ->
+          replacedIn(always.operands().getFirst(), Claim.Kind.ALWAYS, names);
+      default -> Stream.empty();
+    };
   }
 
   private static List<Term> temporalConjuncts(Term formula) {

@@ -47,10 +47,11 @@ public final class ProofObligations {
   private final Map<Invariant, Expr> formulas = new HashMap<>();
   private final List<Obligation> all = new ArrayList<>();
   private final List<String> lemmaGuesses = new ArrayList<>();
+  private final List<String> contractSubjects = new ArrayList<>();
 
-  private ProofObligations(Proof proof, SymbolicConstants unknowns) {
+  private ProofObligations(Proof proof, SymbolicConstants unknowns, boolean useContracts) {
     this.proof = proof;
-    this.contracts = Contracts.of(proof.module());
+    this.contracts = useContracts ? Contracts.of(proof.module()) : Contracts.none();
     // The assumptions are translated without contracts, because the checks of contracts use them.
     this.constants = unknowns.evaluator().using(contracts);
     this.scope = constants.scope();
@@ -69,16 +70,18 @@ public final class ProofObligations {
    * @throws TranslationException if the proof cannot be translated
    */
   public static ProofObligations of(Proof proof) {
-    return of(proof, Set.of());
+    return of(proof, Set.of(), /* useContracts= */ true);
   }
 
   /**
    * Translates a proof so that it also holds if the constants in {@code names} are strings or model
    * values.
    */
-  public static ProofObligations of(Proof proof, Set<String> names) {
+  public static ProofObligations of(Proof proof, Set<String> names, boolean useContracts) {
     return SymbolicConstants.translate(
-        proof.module(), names, unknowns -> new ProofObligations(proof, unknowns).collect());
+        proof.module(),
+        names,
+        unknowns -> new ProofObligations(proof, unknowns, useContracts).collect());
   }
 
   /** Returns the obligations, except those that simplify to true. */
@@ -105,6 +108,11 @@ public final class ProofObligations {
     return lemmaGuesses.stream().distinct().toList();
   }
 
+  /** Returns the subjects of the obligations that justify the calls of operators with contracts. */
+  public Set<String> contractSubjects() {
+    return Set.copyOf(contractSubjects);
+  }
+
   private ProofObligations collect() {
     proof.invariants().forEach(this::translate);
     Hypotheses none = hypotheses(assumptions, "", List.of());
@@ -128,6 +136,7 @@ public final class ProofObligations {
     }
     proof.sideLemmas().forEach(this::addObligations);
     for (Contracts.Check check : contracts.checks()) {
+      contractSubjects.add(check.subject());
       addRequirements(
           check.subject(),
           new Hypotheses(assumptions, TRUE, check.near(), check.hinted(), List.of()),

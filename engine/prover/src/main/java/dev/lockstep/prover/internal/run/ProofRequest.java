@@ -38,18 +38,20 @@ final class ProofRequest {
   private final ModuleTree module;
   private final Configuration config;
   private final boolean narrowed;
+  private final boolean useContracts;
   private final Map<Statement, String> unsupported = new HashMap<>();
   private final List<Statement> unusedAssumptions = new ArrayList<>();
   private final Translated plain;
 
   /**
-   * Reads and translates a source.
+   * Translates the module of a source.
    *
    * @throws TranslationException if nothing that is asked for can be translated
    */
-  ProofRequest(ProofSource source, Configuration config)
+  ProofRequest(ProofSource source, ModuleTree module, Configuration config, boolean useContracts)
       throws SpecException, InterruptedException {
-    this.module = source.module();
+    this.module = module;
+    this.useContracts = useContracts;
     this.config = config;
     this.narrowed = !source.invariants().isEmpty();
     List<Statement> asked =
@@ -91,7 +93,7 @@ final class ProofRequest {
   }
 
   Translated translate(Proof proof) {
-    return new Translated(proof, ProofSource.obligations(proof, config));
+    return new Translated(proof, ProofSource.obligations(proof, config, useContracts));
   }
 
   private Translated translate(List<Statement> statements) {

@@ -9,7 +9,9 @@ import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofCoverage;
 import dev.lockstep.prover.internal.run.ProofRequest.Translated;
+import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.tactic.ObligationOutcome;
+import dev.lockstep.prover.internal.translation.Contracts;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
@@ -70,7 +72,18 @@ public final class ProofRun {
   private volatile int total;
   private volatile Optional<ProofCounterexample> violation = Optional.empty();
 
+  private final boolean useContracts;
+  private volatile boolean mayIgnoreContracts;
+  private volatile boolean stopped;
+  private volatile Optional<ProofRun> repetition = Optional.empty();
+
   public ProofRun(ProofSource source, ObligationRunner solving, Listener listener) {
+    this(source, solving, listener, /* useContracts= */ true);
+  }
+
+  private ProofRun(
+      ProofSource source, ObligationRunner solving, Listener listener, boolean useContracts) {
+    this.useContracts = useContracts;
     this.source = source;
     this.solving = solving;
     this.listener = listener;
@@ -93,7 +106,9 @@ public final class ProofRun {
 
   /** Makes {@link #result} return immediately with the results so far. */
   public void stop() {
+    stopped = true;
     task.cancel(/* mayInterruptIfRunning= */ true);
+    repetition.ifPresent(ProofRun::stop);
   }
 
   /**
@@ -102,13 +117,62 @@ public final class ProofRun {
    */
   public ProofResult result() throws SpecException {
     long start = System.nanoTime();
+    ProofResult first;
+    try {
+      first = attempt(start, List.of());
+    } catch (TranslationException refusal) {
+      return withoutContracts(start, String.valueOf(refusal.getMessage()))
+          .orElseThrow(() -> refusal);
+    }
+    if (first.verdict() != Verdict.INCONCLUSIVE || first.disagreement().isPresent()) {
+      return first;
+    }
+    return withoutContracts(start, "the proof with them is incomplete.")
+        .filter(
+            second ->
+                second.verdict() != Verdict.INCONCLUSIVE
+                    || second.disagreement().isPresent()
+                    || (second.partlyProved()
+                        && (!first.partlyProved()
+                            || second.leftOut().size() < first.leftOut().size())))
+        .orElse(first);
+  }
+
+  /**
+   * Repeats the proof of a user's module without its contracts, because a definition may have the
+   * name of a contract by chance. The result is empty if that is not possible.
+   */
+  private Optional<ProofResult> withoutContracts(long start, String reason) throws SpecException {
+    ProofRun run = new ProofRun(source, solving, listener, /* useContracts= */ false);
+    run.inferred = inferred;
+    run.namedGoals = namedGoals;
+    run.goalModule = goalModule;
+    repetition = Optional.of(run);
+    if (!mayIgnoreContracts || stopped) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          run.attempt(
+              start,
+              List.of(
+                  "The definitions that are named like contracts are not used as such: "
+                      + reason)));
+    } catch (TranslationException needsContracts) {
+      return Optional.empty();
+    }
+  }
+
+  private ProofResult attempt(long start, List<String> lastNotes) throws SpecException {
     Verdict verdict = Verdict.INCONCLUSIVE;
     try (ProverThreadPool worker = new ProverThreadPool(1)) {
       worker.execute(task);
       verdict = ProverThreadPool.await(task);
     } catch (CancellationException | InterruptedException e) {
+      stopped = true;
       notes.add("The prover was interrupted.");
     }
+    notes.addAll(lastNotes);
     boolean partlyProved =
         verdict == Verdict.HOLDS
             && leftOut.stream().anyMatch(one -> one.cause() == OmittedTheorem.Cause.UNSUPPORTED);
@@ -142,7 +206,9 @@ public final class ProofRun {
   private Verdict check() throws SpecException, InterruptedException {
     listener.onProgress("translating", 0, 0);
     Configuration config = Configuration.of(source.spec());
-    ProofRequest request = new ProofRequest(source, config);
+    ModuleTree tree = source.module();
+    mayIgnoreContracts = source.protocolSpec().isEmpty() && Contracts.areDeclaredIn(tree);
+    ProofRequest request = new ProofRequest(source, tree, config, useContracts);
     Translated plain = request.plain();
     describe(request, plain, config);
     total = plain.obligations().all().size();

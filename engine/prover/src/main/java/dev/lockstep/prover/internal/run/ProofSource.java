@@ -125,6 +125,10 @@ public record ProofSource(
    * or model values.
    */
   public static ProofObligations obligations(Proof proof, Configuration config) {
+    return obligations(proof, config, /* useContracts= */ true);
+  }
+
+  static ProofObligations obligations(Proof proof, Configuration config, boolean useContracts) {
     return ProofObligations.of(
         proof,
         config.constants().entrySet().stream()
@@ -133,7 +137,8 @@ public record ProofSource(
                     one.getValue() instanceof TlaValue.Str
                         || one.getValue() instanceof TlaValue.ModelValue)
             .map(Map.Entry::getKey)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        useContracts);
   }
 
   /**

@@ -32,7 +32,7 @@ final class LexicographicOrders {
       EvaluationScope scope, SetValue set, BiFunction<SymbolicValue, SymbolicValue, Expr> above) {
     Optional<ShapeEncoding> encoding =
         scope.unchecked(() -> ShapeEncoding.of(scope, ShapeInference.ofElements(scope, set)));
-    if (encoding.isEmpty()) {
+    if (encoding.isEmpty() || scope.unchecked(() -> hasUndefinedPart(scope, set))) {
       return false;
     }
     List<Expr> x = Expr.variables(encoding.get().sorts());
@@ -53,6 +53,16 @@ final class LexicographicOrders {
     }
     return comparisons.stream()
         .anyMatch(first -> comparisons.stream().anyMatch(tie -> isOrder(relation, first, tie)));
+  }
+
+  /**
+   * Returns whether an element, or a part of one, is undefined. An undefined value does not equal
+   * itself, so no tie would be broken for it.
+   */
+  private static boolean hasUndefinedPart(EvaluationScope scope, SetValue set) {
+    List<Shape> shapes = new ArrayList<>();
+    set.forEach(element -> shapes.add(ShapeInference.of(scope, element)));
+    return shapes.stream().anyMatch(shape -> ShapeEncoding.of(scope, shape).isEmpty());
   }
 
   private static boolean areAlike(Expr a, List<Expr> x, Expr b, List<Expr> y) {

@@ -21,6 +21,8 @@ import dev.lockstep.prover.internal.smt.Symbol;
 import dev.lockstep.prover.internal.symbolic.Shape.ScalarOf;
 import dev.lockstep.prover.internal.symbolic.SymbolicValue.Either;
 import dev.lockstep.prover.internal.symbolic.SymbolicValue.Fields;
+import dev.lockstep.prover.internal.symbolic.SymbolicValue.Guarded;
+import dev.lockstep.prover.internal.symbolic.SymbolicValue.Kind;
 import dev.lockstep.prover.internal.symbolic.SymbolicValue.Scalar;
 import dev.lockstep.prover.internal.symbolic.SymbolicValue.Sequence;
 import java.util.List;
@@ -106,8 +108,18 @@ public final class SymbolicChoose {
       SetValue set,
       Function<SymbolicValue, Expr> condition,
       SetValue numbers) {
+    // The axiom also covers states in which the CHOOSE is not evaluated. There, the compared values
+    // need not be numbers, and equal values of another kind need not compare alike.
+    Expr areNumbers =
+        numbers.forall(
+            x -> SymbolicValue.cases(x).getOrDefault(Kind.NUMBER, Guarded.ABSENT).guard());
     Expr hasExtremes =
-        and(numbers.finite(), numbers.exists(x -> TRUE), SymbolicSets.isSubset(numbers, set));
+        and(
+            List.of(
+                numbers.finite(),
+                numbers.exists(x -> TRUE),
+                SymbolicSets.isSubset(numbers, set),
+                areNumbers));
     return choose(scope, set, condition, or(hasExtremes, set.exists(condition)));
   }
 

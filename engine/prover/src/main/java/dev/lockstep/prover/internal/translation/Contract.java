@@ -69,6 +69,11 @@ record Contract(
     return Optional.of(contract);
   }
 
+  /** Returns whether {@link #of} finds a contract, which may be malformed. */
+  static boolean isDeclared(ModuleTree module, Definition definition) {
+    return recursion(definition).isPresent() || part(module, definition, "Requires").isPresent();
+  }
+
   private static Optional<Definition> part(ModuleTree module, Definition owner, String suffix) {
     return Optional.ofNullable(module.definitions().get(owner.name().replace("!", "") + suffix))
         .filter(part -> !part.parameters().isEmpty())

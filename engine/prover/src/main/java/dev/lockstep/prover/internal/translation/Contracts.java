@@ -83,8 +83,14 @@ public final class Contracts {
 
   private Contracts() {}
 
-  static Contracts none() {
+  public static Contracts none() {
     return new Contracts();
+  }
+
+  /** Returns whether a module has a definition that is named like a part of a contract. */
+  public static boolean areDeclaredIn(ModuleTree module) {
+    return module.definitions().values().stream()
+        .anyMatch(definition -> Contract.isDeclared(module, definition));
   }
 
   /** Reads the contracts of a module. Throws {@code TranslationException} if one is malformed. */

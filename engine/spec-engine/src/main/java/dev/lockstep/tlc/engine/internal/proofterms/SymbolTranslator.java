@@ -209,8 +209,13 @@ final class SymbolTranslator {
         return fold.get();
       }
     }
+    // A definition above the constant level may contain ENABLED, whose meaning depends on the
+    // instance in which it is used.
     InstanceScope home =
-        sharesParameterFree && libraries.isParameterFree(source) && !expressions.isLocal(source)
+        sharesParameterFree
+                && libraries.isParameterFree(source)
+                && !expressions.isLocal(source)
+                && source.getLevel() == LevelConstants.ConstantLevel
             ? root
             : scope;
     Parameter self = home.recursions.get(source);
