@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.term.Op;
 import dev.lockstep.evaluator.internal.term.Term;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ public final class CompiledRelation {
   private final Evaluator evaluator;
   private final ActionStep first;
   private final FinalStep last;
+  private final @Nullable DisjunctionStep root;
 
   CompiledRelation(
       Evaluator evaluator,
@@ -19,6 +21,12 @@ public final class CompiledRelation {
     this.evaluator = evaluator;
     this.last = new FinalStep(variables);
     this.first = new ActionCompiler(compiler, last, candidates).compile(action, last);
+    this.root = action.op() == Op.ACTION_OR && first instanceof DisjunctionStep step ? step : null;
+  }
+
+  /** Returns the index of the disjunct that is running, or 0 if the action is no disjunction. */
+  public int disjunct() {
+    return root == null ? 0 : root.running;
   }
 
   /**

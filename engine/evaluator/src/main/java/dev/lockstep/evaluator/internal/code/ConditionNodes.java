@@ -38,6 +38,9 @@ final class ConditionNodes {
     return new ExpressionNode.Condition() {
       @Override
       boolean decide(Value[] frame) {
+        if (areEmpty(frame, primedSlots)) {
+          return action.run(frame, Integer.MAX_VALUE);
+        }
         Value[] outer = new Value[primedSlots.length];
         BinderNodes.swapSlots(frame, primedSlots, outer);
         boolean hasStep = action.run(frame, Integer.MAX_VALUE);
@@ -45,6 +48,15 @@ final class ConditionNodes {
         return hasStep;
       }
     };
+  }
+
+  private static boolean areEmpty(Value[] frame, int[] slots) {
+    for (int slot : slots) {
+      if (frame[slot] != null) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The node for {@code ~}. */

@@ -17,6 +17,9 @@ final class DisjunctionStep extends ActionStep.Branching {
   private @Nullable GuardIndex index;
   private int runs;
 
+  /** The index of the disjunct that was started last. */
+  int running;
+
   DisjunctionStep(Term term, ActionStep[] branches, ActionStep next, ExpressionCompiler compiler) {
     super(compiler.compileLazily(term), next);
     this.disjuncts = term.operands();
@@ -37,8 +40,9 @@ final class DisjunctionStep extends ActionStep.Branching {
     if (index != null) {
       return runIndexed(index, frame, unassigned);
     }
-    for (ActionStep branch : branches) {
-      if (branch.run(frame, unassigned)) {
+    for (int i = 0; i < branches.length; i++) {
+      running = i;
+      if (branches[i].run(frame, unassigned)) {
         return true;
       }
     }
@@ -52,6 +56,7 @@ final class DisjunctionStep extends ActionStep.Branching {
       for (int open = (int) masks; open != 0; open &= open - 1) {
         int i = first + Integer.numberOfTrailingZeros(open);
         int known = (uncertain & Integer.lowestOneBit(open)) == 0 ? guards.indexedConjuncts(i) : 0;
+        running = i;
         if (branches[i] instanceof ConjunctionStep conjunction
             ? conjunction.runFrom(known, frame, unassigned)
             : branches[i].run(frame, unassigned)) {

@@ -94,6 +94,12 @@ public final class Evaluator {
     return new CompiledFormula(this, compiler.compile(term));
   }
 
+  /** Compiles a predicate of a temporal formula, which is evaluated once for each state or step. */
+  public CompiledFormula fairness(Term term) {
+    growFrame();
+    return new CompiledFormula(this, compiler.compileFairness(term));
+  }
+
   public CompiledConjuncts conjuncts(List<Term> predicates) {
     growFrame();
     return new CompiledConjuncts(predicates, variables, this, compiler);

@@ -11,8 +11,10 @@ import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.evaluator.internal.value.ValueInterner;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,9 @@ final class ExpressionCompiler {
 
   private final IdentityHashMap<Term, ItemSource> sources = new IdentityHashMap<>();
 
+  /** The terms whose memo would hardly ever have a hit; see {@link #compileFairness}. */
+  private final Set<Term> uncached = new HashSet<>();
+
   ExpressionCompiler(TermFactory terms, MemoBudget budget) {
     this.primitives = terms.primitives();
     this.variables = terms.variables();
@@ -69,6 +74,7 @@ final class ExpressionCompiler {
     if (term.op() == Op.GUARD
         || term.cost() < MIN_MEMO_COST + slots.length
         || term.isImpure()
+        || uncached.contains(term)
         || MemoInputFinder.isPath(term)) {
       return compileWithoutMemo(term);
     }
@@ -95,6 +101,55 @@ final class ExpressionCompiler {
       }
     }
     return (int) Math.min(work, term.cost());
+  }
+
+  /**
+   * Compiles an action or its {@code ENABLED}, which is evaluated once for each step or state. The
+   * parts that compare the next state get no memo, because their keys would rarely recur. The
+   * guards and the new values of the variables still have theirs.
+   */
+  ExpressionNode compileFairness(Term term) {
+    leaveUncached(term);
+    return compile(term);
+  }
+
+  private void leaveUncached(Term term) {
+    Op op = term.op();
+    boolean comparesNext =
+        switch (op) {
+          case ENABLED -> readsAllVariables(term);
+          case EQUAL, PAIRS_EQUAL -> hasPrimedOperand(term);
+          case AND, OR, NOT, IF, LET, EXISTS -> readsPrimed(term);
+          default -> term.assigns();
+        };
+    if (comparesNext && uncached.add(term)) {
+      for (Term operand : term.operands()) {
+        leaveUncached(operand);
+      }
+    }
+  }
+
+  private boolean readsAllVariables(Term term) {
+    int[] slots = freeSlots.of(term);
+    return slots.length >= variables && (variables == 0 || slots[variables - 1] == variables - 1);
+  }
+
+  private static boolean hasPrimedOperand(Term term) {
+    for (Term operand : term.operands()) {
+      if (operand.op() == Op.PRIMED) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean readsPrimed(Term term) {
+    for (int slot : freeSlots.of(term)) {
+      if (freeSlots.termOf(slot).op() == Op.PRIMED) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.lockstep.evaluator.internal.code;
 
 /** The thresholds for the optimizations that pay off only in long runs. */
-final class OptimizationThresholds {
+public final class OptimizationThresholds {
 
   /**
    * A system property that minimizes the thresholds. Tests set it so that their short runs use the
@@ -34,6 +34,16 @@ final class OptimizationThresholds {
   /** Returns the table size beyond which a {@link Memo} adds a memo with a finer key. */
   int maxCoarseSize() {
     return isEager ? 1 : 256;
+  }
+
+  /**
+   * Returns how many nodes the search for a loop may reach before it first excludes the states that
+   * are on no fair loop.
+   *
+   * @param statesPerCase the number of states, divided by the number of the formula's cases
+   */
+  public int maxUnfilteredNodes(int statesPerCase) {
+    return isEager ? Integer.MAX_VALUE : statesPerCase / 2;
   }
 
   /** Returns the minimum cost that a term must have for each input of a finer key. */

@@ -14,7 +14,21 @@ final class AcceptanceCheck {
   private final BitSet postponedByAll = new BitSet();
   private boolean isEmpty = true;
 
+  private final BitSet pairs;
+
+  /** For each label, the last {@link #generation} in which it was added. */
+  private final long[] added;
+
+  /** The number of the current collection of edges. */
+  private long generation = 1;
+
+  AcceptanceCheck(ProductGraph product) {
+    this.pairs = product.pairs();
+    this.added = new long[product.graph().labels()];
+  }
+
   void clear() {
+    generation++;
     answered.clear();
     unanswered.clear();
     requestedByAll.clear();
@@ -23,9 +37,15 @@ final class AcceptanceCheck {
   }
 
   void add(ProductGraph.Cursor edge) {
-    ProductGraph.Marks marks = edge.marks();
+    if (added[edge.label()] == generation) {
+      postponedByAll.and(edge.postponed());
+      return;
+    }
+    added[edge.label()] = generation;
+    PairMarks.Marks marks = edge.marks();
     answered.or(marks.responses());
     unanswered.or(marks.requests());
+    unanswered.and(pairs);
     unanswered.andNot(answered);
     if (isEmpty) {
       requestedByAll.or(marks.requests());

@@ -49,7 +49,7 @@ final class FairComponents {
   private final ProductGraph product;
   private final ProductGraph.Cursor cursor;
   private final Deque<Region> regions = new ArrayDeque<>();
-  private final AcceptanceCheck acceptance = new AcceptanceCheck();
+  private final AcceptanceCheck acceptance;
   private final IntList stack = new IntList();
   private final IntList rootHeights = new IntList();
   private final IntList path = new IntList();
@@ -57,12 +57,13 @@ final class FairComponents {
   private FairComponents(ProductGraph product) {
     this.product = product;
     this.cursor = product.new Cursor();
+    this.acceptance = new AcceptanceCheck(product);
   }
 
-  /** Finds the reachable fair components that stay within the given states. */
-  static FairComponents of(ProductGraph product, BitSet states) {
+  /** Finds the fair components that stay within the given nodes. */
+  static FairComponents of(ProductGraph product, int[] nodes) {
     FairComponents components = new FairComponents(product);
-    components.split(new Region(product.reachable(states), product.unanswerable()));
+    components.split(new Region(nodes, product.unanswerable()));
     while (!components.regions.isEmpty()) {
       components.split(components.regions.pop());
     }
@@ -83,6 +84,11 @@ final class FairComponents {
     int component = status.get(edge.source());
     return status.get(edge.target()) == component
         && !edge.requestsAny(forbiddenInComponent.get(FIRST_FAIR - component));
+  }
+
+  /** Returns a run that ends in one of these components, of which there must be at least one. */
+  Lasso lasso() {
+    return new LassoBuilder(product, this).build();
   }
 
   private void split(Region region) {

@@ -3,7 +3,9 @@ package dev.lockstep.evaluator.internal.liveness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,34 +28,48 @@ public final class LabeledGraph {
    */
   public record Run(List<Long> states, int loopsBackTo) {}
 
-  private final StateGraph graph;
+  private final int labelWords;
+  private final List<Long> initial = new ArrayList<>();
+  private final Map<Long, List<Edge>> edgesOfState = new HashMap<>();
 
   public LabeledGraph(int propositions) {
-    int words = Math.max(1, Math.ceilDiv(propositions, Long.SIZE));
-    // Memory is unlimited, so no edge is ever written to the directory.
-    this.graph = new StateGraph(words, Path.of(""), Long.MAX_VALUE, Long.MAX_VALUE);
+    this.labelWords = Math.max(1, Math.ceilDiv(propositions, Long.SIZE));
   }
 
   public void addInitial(long state) {
-    graph.addInitial(state);
+    initial.add(state);
   }
 
   /**
    * Adds a state with its outgoing edges. The first edge must be the stuttering step, whose target
-   * identifies the state. The caller must also add every target state.
+   * identifies the state.
    */
   public void add(List<Edge> edges) {
-    graph.add(edges);
+    edgesOfState.put(edges.getFirst().target(), edges);
   }
 
   /** Returns a run that satisfies a formula, if there is one. */
   public Optional<Run> find(LtlFormula formula) {
+    StateGraph graph = reachablePart();
     return graph.size() == 0
         ? Optional.empty()
-        : LassoSearch.find(graph, formula, 1).map(this::run);
+        : LassoSearch.find(graph, formula, 1).map(lasso -> run(lasso, graph));
   }
 
-  private Run run(Lasso lasso) {
+  private StateGraph reachablePart() {
+    // Memory is unlimited, so no edge is ever written to the directory.
+    StateGraph graph = new StateGraph(labelWords, Path.of(""), Long.MAX_VALUE, Long.MAX_VALUE);
+    initial.forEach(graph::addInitial);
+    for (int state = 0; state < graph.size(); state++) {
+      List<Edge> edges = edgesOfState.get(graph.key(state));
+      if (edges != null) {
+        graph.add(edges);
+      }
+    }
+    return graph;
+  }
+
+  private static Run run(Lasso lasso, StateGraph graph) {
     List<Long> states = new ArrayList<>(List.of(graph.key(lasso.first())));
     lasso.prefix().forEach(step -> states.add(graph.key(step.target())));
     lasso.loop().forEach(step -> states.add(graph.key(step.target())));

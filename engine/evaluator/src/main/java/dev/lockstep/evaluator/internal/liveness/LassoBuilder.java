@@ -24,13 +24,14 @@ final class LassoBuilder {
   private final ProductGraph product;
   private final FairComponents components;
   private final ProductGraph.Cursor cursor;
-  private final AcceptanceCheck acceptance = new AcceptanceCheck();
+  private final AcceptanceCheck acceptance;
   private int startOfLoop;
 
   LassoBuilder(ProductGraph product, FairComponents components) {
     this.product = product;
     this.components = components;
     this.cursor = product.new Cursor();
+    this.acceptance = new AcceptanceCheck(product);
   }
 
   Lasso build() {

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.liveness;
 
+import dev.lockstep.evaluator.internal.code.OptimizationThresholds;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -9,45 +10,82 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /** Searches a state graph for a run that satisfies a temporal formula. */
 final class LassoSearch {
 
+  /** The number of cases up to which each one first tries to get by with a few nodes. */
+  private static final int FEW_CASES = 4;
+
   private final StateGraph graph;
+  private final LtlFormula formula;
+  private final List<LtlFormula> cases;
+  private final PairMarks marks;
+  private final OptimizationThresholds thresholds = new OptimizationThresholds();
+  private final BitSet allStates = new BitSet();
 
   /** The states that can be part of an accepted loop. Fairness often leaves very few. */
-  private final BitSet recurrent;
+  private @Nullable BitSet recurrent;
 
-  private LassoSearch(StateGraph graph, BitSet recurrent) {
+  private LassoSearch(StateGraph graph, LtlFormula formula) {
     this.graph = graph;
-    this.recurrent = recurrent;
+    this.formula = formula;
+    this.cases = CaseSplitter.split(formula);
+    List<LtlFormula> formulas = new ArrayList<>(cases);
+    formulas.add(impliedPairs(formula));
+    for (LtlFormula each : cases) {
+      formulas.add(impliedPairs(each));
+    }
+    this.marks = new PairMarks(graph, formulas);
+    allStates.set(0, graph.size());
   }
 
   /**
    * Returns a run that satisfies a formula, if there is one. The run belongs to the first of the
-   * formula's {@link CaseSplitter} that has a run, regardless of the number of threads.
+   * formula's {@link CaseSplitter} that has a run, regardless of the number of threads. All states
+   * of the graph must be reachable.
    */
   static Optional<Lasso> find(StateGraph graph, LtlFormula formula, int threads) {
-    List<LtlFormula> cases = CaseSplitter.split(formula);
-    BitSet states = new BitSet();
-    states.set(0, graph.size());
-    if (cases.size() > 1) {
-      states = recurrent(graph, formula, states);
+    return new LassoSearch(graph, formula).search(threads).map(FairComponents::lasso);
+  }
+
+  /**
+   * Returns whether {@link #find} would succeed. If some states are unreachable, the result may be
+   * true although there is no run.
+   */
+  static boolean exists(StateGraph graph, LtlFormula formula, int threads) {
+    return new LassoSearch(graph, formula).search(threads).isPresent();
+  }
+
+  private Optional<FairComponents> search(int threads) {
+    return threads > 1 && cases.size() > 1 ? searchInParallel(threads) : searchSequentially();
+  }
+
+  private synchronized BitSet recurrent() {
+    if (recurrent == null) {
+      recurrent = cases.size() > 1 ? recurrent(formula, allStates) : allStates;
     }
-    LassoSearch search = new LassoSearch(graph, states);
-    return threads > 1 && cases.size() > 1
-        ? search.searchInParallel(cases, threads)
-        : search.searchSequentially(cases);
+    return recurrent;
   }
 
   /**
    * Returns the subset of {@code states} that can be part of the loop of a satisfying run. This is
    * an over-approximation that needs no tableau.
    */
-  private static BitSet recurrent(StateGraph graph, LtlFormula formula, BitSet states) {
+  private BitSet recurrent(LtlFormula satisfied, BitSet states) {
+    LtlFormula pairs = impliedPairs(satisfied);
+    if (pairs.equals(LtlFormula.TRUE)) {
+      return states;
+    }
+    ProductGraph product = new ProductGraph(graph, pairs, marks);
+    return FairComponents.of(product, ReachableNodes.of(product, states)).states();
+  }
+
+  private static LtlFormula impliedPairs(LtlFormula formula) {
     List<LtlFormula> pairs = new ArrayList<>();
     addImpliedPairs(formula, pairs);
-    return FairComponents.of(new ProductGraph(graph, LtlFormula.and(pairs)), states).states();
+    return LtlFormula.and(pairs);
   }
 
   /** Adds Streett pairs that a run must satisfy if {@code formula} holds on one of its suffixes. */
@@ -63,37 +101,47 @@ final class LassoSearch {
     }
   }
 
-  private Optional<Lasso> findRun(LtlFormula formula) {
-    ProductGraph product = new ProductGraph(graph, formula);
-    // If P ~> Q holds, there is often no fair loop that avoids Q. The states that follow P then
-    // need not be explored.
-    BitSet states = product.hasOnlyPairs() ? recurrent : recurrent(graph, formula, recurrent);
-    FairComponents components = FairComponents.of(product, states);
-    return components.states().isEmpty()
-        ? Optional.empty()
-        : Optional.of(new LassoBuilder(product, components).build());
+  private Optional<FairComponents> searchCase(LtlFormula oneCase) {
+    ProductGraph product = new ProductGraph(graph, oneCase, marks);
+    FairComponents components = FairComponents.of(product, candidates(product, oneCase));
+    return components.states().isEmpty() ? Optional.empty() : Optional.of(components);
   }
 
-  private Optional<Lasso> searchSequentially(List<LtlFormula> cases) {
-    for (LtlFormula formula : cases) {
-      Optional<Lasso> lasso = findRun(formula);
-      if (lasso.isPresent()) {
-        return lasso;
+  /** Returns a set of reachable nodes that contains all accepted loops. */
+  private int[] candidates(ProductGraph product, LtlFormula oneCase) {
+    if (cases.size() <= FEW_CASES) {
+      int limit = thresholds.maxUnfilteredNodes(graph.size() / cases.size());
+      Optional<int[]> few = ReachableNodes.ifFew(product, allStates, limit);
+      if (few.isPresent()) {
+        return few.get();
+      }
+    }
+    // If P ~> Q holds, there is often no fair loop that avoids Q. The states that follow P then
+    // need not be explored.
+    return ReachableNodes.of(
+        product, product.hasOnlyPairs() ? recurrent() : recurrent(oneCase, recurrent()));
+  }
+
+  private Optional<FairComponents> searchSequentially() {
+    for (LtlFormula each : cases) {
+      Optional<FairComponents> components = searchCase(each);
+      if (components.isPresent()) {
+        return components;
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Lasso> searchInParallel(List<LtlFormula> cases, int threads) {
+  private Optional<FairComponents> searchInParallel(int threads) {
     ExecutorService pool =
         Executors.newFixedThreadPool(
             threads, Thread.ofPlatform().daemon().name("lockstep-liveness-", 0).factory());
     try {
-      List<Future<Optional<Lasso>>> searches = new ArrayList<>();
-      for (LtlFormula formula : cases) {
-        searches.add(pool.submit(() -> findRun(formula)));
+      List<Future<Optional<FairComponents>>> searches = new ArrayList<>();
+      for (LtlFormula each : cases) {
+        searches.add(pool.submit(() -> searchCase(each)));
       }
-      for (Future<Optional<Lasso>> search : searches) {
+      for (Future<Optional<FairComponents>> search : searches) {
         if (search.get().isPresent()) {
           return search.get();
         }

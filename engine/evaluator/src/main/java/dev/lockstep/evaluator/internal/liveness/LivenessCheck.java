@@ -74,6 +74,7 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
 
   private final SearchModel model;
   private final Propositions propositions;
+  private final List<DerivedPredicate> derived;
   private final StateGraph graph;
   private final long memoryBytes;
   private final List<StateGraphRecorder> recorders = new ArrayList<>();
@@ -89,6 +90,7 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
       SearchModel model, Propositions propositions, Path folder, long memoryBytes) {
     this.model = model;
     this.propositions = propositions;
+    this.derived = DerivedPredicate.of(model, propositions);
     long tableBytes = Runtime.getRuntime().maxMemory() / 4;
     this.graph = new StateGraph(propositions.words(), folder, memoryBytes / 2, tableBytes);
     this.memoryBytes = memoryBytes;
@@ -97,6 +99,9 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
   @Override
   public SearchObserver create(Evaluator evaluator) {
     StepLabeler labeler = new StepLabeler(propositions, evaluator, /* isReplay= */ false);
+    if (!derived.isEmpty()) {
+      labeler.deriveWith(new DerivedLabels(derived, model.variables(), propositions.words()));
+    }
     StateGraphRecorder recorder = new StateGraphRecorder(graph, labeler, model);
     synchronized (recorders) {
       recorders.add(recorder);
@@ -135,11 +140,14 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
    * @throws java.io.UncheckedIOException if edges cannot be written
    */
   public Optional<Finding> find(LtlFormula formula, int workers) {
+    return findLasso(formula, threads(workers))
+        .map(lasso -> () -> new LassoReplay(model, propositions, graph).of(lasso));
+  }
+
+  private int threads(int workers) {
     int states = states();
     long affordable = memoryBytes / (SEARCH_BYTES_PER_STATE * (states + 1));
-    int threads = Math.clamp(Math.min(affordable, states / STATES_PER_THREAD), 1, workers);
-    return findLasso(formula, threads)
-        .map(lasso -> () -> new LassoReplay(model, propositions, graph).of(lasso));
+    return Math.clamp(Math.min(affordable, states / STATES_PER_THREAD), 1, workers);
   }
 
   /**
@@ -153,7 +161,10 @@ public final class LivenessCheck implements SearchObserver.Factory, AutoCloseabl
     graph.limitTo(
         graph.expanded() / Math.clamp((long) SHRINKAGE_PER_CASE * cases, 1, MAX_SHRINKAGE));
     try {
-      return find(formula, workers).isPresent();
+      // With several workers, the only path to an old state can lead through a younger one.
+      return propositions.hasObservedPredicates()
+          ? find(formula, workers).isPresent()
+          : LassoSearch.exists(graph, formula, threads(workers));
     } finally {
       graph.limitTo(Integer.MAX_VALUE);
     }

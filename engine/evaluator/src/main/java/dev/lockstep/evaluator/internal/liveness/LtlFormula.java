@@ -148,6 +148,16 @@ public final class LtlFormula {
     };
   }
 
+  /** Returns whether a formula is this one or occurs in it. */
+  boolean contains(LtlFormula other) {
+    for (LtlFormula part : parts) {
+      if (part.contains(other)) {
+        return true;
+      }
+    }
+    return equals(other);
+  }
+
   void addPropositionsTo(BitSet propositions) {
     if (proposition >= 0) {
       propositions.set(proposition);
@@ -160,6 +170,7 @@ public final class LtlFormula {
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof LtlFormula that
+        && hash == that.hash
         && kind == that.kind
         && proposition == that.proposition
         && Arrays.equals(parts, that.parts);

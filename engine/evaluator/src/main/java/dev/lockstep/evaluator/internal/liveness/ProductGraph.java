@@ -16,34 +16,41 @@ import java.util.List;
  */
 final class ProductGraph {
 
-  /**
-   * The numbers of the Streett pairs whose request is true of a step, and of those whose response
-   * is true of it.
-   */
-  record Marks(BitSet requests, BitSet responses) {}
-
   private final StateGraph graph;
   private final int stateBits;
-  private final List<StreettPair> pairs = new ArrayList<>();
+  private final BitSet pairs = new BitSet();
   private final Tableau tableau;
   private final boolean hasOnlyPairs;
-  private final Marks[] marksOfLabel;
+  private final PairMarks marks;
 
-  ProductGraph(StateGraph graph, LtlFormula formula) {
+  /** Creates the product for one of the formulas whose pairs {@code marks} has numbered. */
+  ProductGraph(StateGraph graph, LtlFormula formula, PairMarks marks) {
     List<LtlFormula> others = new ArrayList<>();
     for (LtlFormula conjunct : formula.operands(LtlFormula.Kind.AND)) {
-      StreettPair pair = StreettPair.of(conjunct);
-      if (pair == null) {
-        others.add(conjunct);
+      if (marks.isPair(conjunct)) {
+        pairs.set(marks.number(conjunct));
       } else {
-        pairs.add(pair);
+        others.add(conjunct);
       }
     }
     this.graph = graph;
     this.stateBits = Integer.SIZE - Integer.numberOfLeadingZeros(graph.size());
     this.tableau = new Tableau(LtlFormula.and(others), graph);
     this.hasOnlyPairs = others.isEmpty();
-    this.marksOfLabel = new Marks[graph.labels()];
+    this.marks = marks;
+  }
+
+  StateGraph graph() {
+    return graph;
+  }
+
+  Tableau tableau() {
+    return tableau;
+  }
+
+  /** Returns the numbers of the formula's Streett pairs. The marks include those of others. */
+  BitSet pairs() {
+    return pairs;
   }
 
   /**
@@ -62,7 +69,11 @@ final class ProductGraph {
     return node & ((1 << stateBits) - 1);
   }
 
-  private int node(int state, int tableauNode) {
+  int tableauNode(int node) {
+    return node >>> stateBits;
+  }
+
+  int node(int state, int tableauNode) {
     if (tableauNode > Integer.MAX_VALUE >> stateBits) {
       throw EvaluationException.unsupported(
           "a temporal formula that is too large for this number of states");
@@ -76,57 +87,10 @@ final class ProductGraph {
    */
   BitSet unanswerable() {
     BitSet unanswerable = new BitSet();
-    for (int i = 0; i < pairs.size(); i++) {
-      unanswerable.set(i, pairs.get(i).response().equals(LtlFormula.FALSE));
+    for (int i = pairs.nextSetBit(0); i >= 0; i = pairs.nextSetBit(i + 1)) {
+      unanswerable.set(i, marks.isUnanswerable(i));
     }
     return unanswerable;
-  }
-
-  /** Returns the reachable nodes whose state is in {@code states}. */
-  int[] reachable(BitSet states) {
-    IntList found = new IntList();
-    if (hasOnlyPairs || states.isEmpty()) {
-      for (int state = states.nextSetBit(0); state >= 0; state = states.nextSetBit(state + 1)) {
-        found.add(state);
-      }
-      return found.toArray();
-    }
-    BitSet seen = new BitSet();
-    IntList queue = new IntList();
-    for (int node : initial()) {
-      seen.set(node);
-      queue.add(node);
-    }
-    // Search breadth first, which is roughly the order in which the edges are stored.
-    Cursor cursor = new Cursor();
-    for (int i = 0; i < queue.size(); i++) {
-      int node = queue.get(i);
-      if (states.get(state(node))) {
-        found.add(node);
-      }
-      enqueueTargets(cursor, node, seen, queue);
-    }
-    return found.toArray();
-  }
-
-  private static void enqueueTargets(Cursor cursor, int node, BitSet seen, IntList queue) {
-    for (cursor.open(node); cursor.advance(); ) {
-      if (!seen.get(cursor.target())) {
-        seen.set(cursor.target());
-        queue.add(cursor.target());
-      }
-    }
-  }
-
-  private Marks mark(int label) {
-    BitSet propositions = graph.label(label);
-    Marks marks = new Marks(new BitSet(), new BitSet());
-    for (int i = 0; i < pairs.size(); i++) {
-      marks.requests.set(i, pairs.get(i).request().holds(propositions));
-      marks.responses.set(i, pairs.get(i).response().holds(propositions));
-    }
-    marksOfLabel[label] = marks;
-    return marks;
   }
 
   /** An iterator over the outgoing edges of a node. Stuttering edges come first. */
@@ -170,7 +134,7 @@ final class ProductGraph {
 
     private void readEdge() {
       label = edges.label(edge);
-      transitions = tableau.transitions(source >>> stateBits, label);
+      transitions = tableau.transitions(tableauNode(source), label);
     }
 
     /** Appends the position of this cursor to a list. */
@@ -215,13 +179,12 @@ final class ProductGraph {
       return transitions[choice].postponed();
     }
 
-    Marks marks() {
-      Marks known = marksOfLabel[label];
-      return known != null ? known : mark(label);
+    PairMarks.Marks marks() {
+      return marks.of(label);
     }
 
     boolean requestsAny(BitSet somePairs) {
-      return !somePairs.isEmpty() && marks().requests.intersects(somePairs);
+      return !somePairs.isEmpty() && marks().requests().intersects(somePairs);
     }
   }
 }

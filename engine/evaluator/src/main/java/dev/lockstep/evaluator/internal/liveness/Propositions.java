@@ -26,6 +26,16 @@ public final class Propositions {
   /** The predicate {@code condition /\ ~unchanged /\ action}, evaluated from left to right. */
   public record StepPredicate(int number, int condition, Term unchanged, Term action) {}
 
+  /**
+   * The parts of a proposition {@code <<A>>_v} or {@code ENABLED <<A>>_v}.
+   *
+   * @param relation {@code A} in the form that generates successors
+   */
+  record FairAction(int number, boolean isEnabled, Term relation, Term unchanged) {}
+
+  /** The propositions that may be {@link DerivedPredicate}s, by their numbers. */
+  final Map<Integer, FairAction> fairActions = new HashMap<>();
+
   final List<StatePredicate> statePredicates = new ArrayList<>();
   final List<StepPredicate> stepPredicates = new ArrayList<>();
 
@@ -107,6 +117,17 @@ public final class Propositions {
         next,
         unchanged.isImpure() || action.isImpure() || (condition != NONE && isImpure(condition)));
     return next;
+  }
+
+  /**
+   * Declares that a step predicate is {@code <<A>>_v}, or that a state predicate is {@code ENABLED
+   * <<A>>_v}. The search may then derive it from the successors of a state.
+   *
+   * @param relation {@code A} in the form that generates successors
+   * @param unchanged {@code v = v'}
+   */
+  public void describe(int number, boolean isEnabled, Term relation, Term unchanged) {
+    fairActions.put(number, new FairAction(number, isEnabled, relation, unchanged));
   }
 
   /** Returns whether the value of a proposition can depend on the moment of its evaluation. */

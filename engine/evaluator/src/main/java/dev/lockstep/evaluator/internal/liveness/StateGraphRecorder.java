@@ -91,12 +91,14 @@ final class StateGraphRecorder implements SearchObserver {
   public void expanded(Value[] values, int offset, long fingerprint, Successors successors) {
     reserve(1 + (1 + successors.size()) * edgeWords);
     int start = ++length;
-    labeler.setState(values, offset);
-    addEdge(values, offset, fingerprint);
+    labeler.setState(values, offset, successors);
+    labeler.label(values, offset, batch, length + 1);
+    addEdge(fingerprint);
     int last = -1;
     for (int i = 0; i < successors.size(); i++) {
       if (keepsDuplicates || !isDuplicate(start, successors.fingerprint(i))) {
-        addEdge(successors.values(), successors.offset(i), successors.fingerprint(i));
+        labeler.label(successors, i, batch, length + 1);
+        addEdge(successors.fingerprint(i));
         last = i;
       }
     }
@@ -154,9 +156,9 @@ final class StateGraphRecorder implements SearchObserver {
     return batch[start] == fingerprint;
   }
 
-  private void addEdge(Value[] values, int offset, long fingerprint) {
+  /** Adds an edge whose label has been written. */
+  private void addEdge(long fingerprint) {
     batch[length] = fingerprint;
-    labeler.label(values, offset, batch, length + 1);
     length += edgeWords;
   }
 

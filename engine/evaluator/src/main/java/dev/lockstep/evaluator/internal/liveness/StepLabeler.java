@@ -4,6 +4,7 @@ import dev.lockstep.evaluator.internal.code.CompiledFormula;
 import dev.lockstep.evaluator.internal.code.Evaluator;
 import dev.lockstep.evaluator.internal.liveness.Propositions.StatePredicate;
 import dev.lockstep.evaluator.internal.liveness.Propositions.StepPredicate;
+import dev.lockstep.evaluator.internal.search.Successors;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
@@ -12,10 +13,12 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the labels of steps by evaluating the {@link Propositions}, for one source state at a
- * time. This class is not thread-safe.
+ * time. It derives some of them from the successors instead, if it is given {@link DerivedLabels}.
+ * This class is not thread-safe.
  */
 final class StepLabeler {
 
@@ -36,6 +39,14 @@ final class StepLabeler {
 
   private int possibleCount;
 
+  private @Nullable DerivedLabels derived;
+
+  /** The state predicates that are not derived. */
+  private CompiledStatePredicate[] evaluated;
+
+  /** The derived step predicates whose condition holds in the current state, as a label. */
+  private final long[] possibleDerived;
+
   /**
    * Creates a labeller.
    *
@@ -51,7 +62,7 @@ final class StepLabeler {
         (propositions.observed.get(predicate.number()) ? ofTarget : ofSource)
             .add(
                 new CompiledStatePredicate(
-                    predicate.number(), evaluator.formula(predicate.term())));
+                    predicate.number(), evaluator.fairness(predicate.term())));
       }
     }
     this.statePredicates = ofSource.toArray(new CompiledStatePredicate[0]);
@@ -61,15 +72,29 @@ final class StepLabeler {
     for (StepPredicate step : propositions.stepPredicates) {
       if (!isReplay || !propositions.isImpure(step.number())) {
         CompiledFormula unchanged =
-            subscripts.computeIfAbsent(step.unchanged(), evaluator::formula);
+            subscripts.computeIfAbsent(step.unchanged(), evaluator::fairness);
         ofStep.add(
             new CompiledStepPredicate(
-                step.number(), step.condition(), unchanged, evaluator.formula(step.action())));
+                step.number(), step.condition(), unchanged, evaluator.fairness(step.action())));
       }
     }
     this.stepPredicates = ofStep.toArray(new CompiledStepPredicate[0]);
     this.possible = new CompiledStepPredicate[stepPredicates.length];
     this.stateLabel = new long[propositions.words()];
+    this.possibleDerived = new long[stateLabel.length];
+    this.evaluated = statePredicates;
+  }
+
+  /** Makes this labeller derive predicates. Each state must then be set with its successors. */
+  void deriveWith(DerivedLabels labels) {
+    List<CompiledStatePredicate> others = new ArrayList<>();
+    for (CompiledStatePredicate predicate : statePredicates) {
+      if (!labels.derives(predicate.number)) {
+        others.add(predicate);
+      }
+    }
+    derived = labels;
+    evaluated = others.toArray(new CompiledStatePredicate[0]);
   }
 
   boolean hasObservedPredicates() {
@@ -91,31 +116,65 @@ final class StepLabeler {
 
   /** Sets the source state of the steps that are labelled next. */
   void setState(Value[] values, int offset) {
-    evaluator.setState(values, offset);
     Arrays.fill(stateLabel, 0);
-    for (CompiledStatePredicate predicate : statePredicates) {
+    evaluateState(values, offset);
+  }
+
+  /** Sets a source state whose steps are those to the given successors, and its stuttering step. */
+  void setState(Value[] values, int offset, Successors successors) {
+    if (derived != null && !derived.areComparable(values, offset, successors)) {
+      derived = null;
+      evaluated = statePredicates;
+    }
+    Arrays.fill(stateLabel, 0);
+    if (derived != null) {
+      derived.derive(successors, stateLabel);
+    }
+    evaluateState(values, offset);
+  }
+
+  private void evaluateState(Value[] values, int offset) {
+    evaluator.setState(values, offset);
+    for (CompiledStatePredicate predicate : evaluated) {
       if (predicate.formula.holds()) {
         stateLabel[predicate.number / Long.SIZE] |= 1L << predicate.number;
       }
     }
     possibleCount = 0;
+    Arrays.fill(possibleDerived, 0);
     for (CompiledStepPredicate predicate : stepPredicates) {
       int condition = predicate.condition;
-      if (condition == Propositions.NONE
-          || (stateLabel[condition / Long.SIZE] & (1L << condition)) != 0) {
+      if (condition != Propositions.NONE
+          && (stateLabel[condition / Long.SIZE] & (1L << condition)) == 0) {
+        continue;
+      }
+      if (derived != null && derived.derives(predicate.number)) {
+        possibleDerived[predicate.number / Long.SIZE] |= 1L << predicate.number;
+      } else {
         possible[possibleCount++] = predicate;
       }
     }
   }
 
+  /** Like {@link #label(Value[], int, long[], int)}, for the step to a successor. */
+  void label(Successors successors, int index, long[] words, int start) {
+    label(successors.values(), successors.offset(index), words, start);
+    for (int i = 0; derived != null && i < possibleDerived.length; i++) {
+      words[start + i] |= derived.word(index, i) & possibleDerived[i];
+    }
+  }
+
   /**
    * Writes the label of the step to the given state into {@code words}, beginning at index {@code
-   * start}.
+   * start}. The derived step predicates are left false, as they are for a stuttering step.
    */
   @SuppressWarnings("ReferenceEquality") // Equal subscripts share one formula.
   void label(Value[] values, int offset, long[] words, int start) {
     for (int i = 0; i < stateLabel.length; i++) {
       words[start + i] = stateLabel[i];
+    }
+    if (possibleCount == 0) {
+      return;
     }
     evaluator.setNext(values, offset);
     CompiledFormula subscript = null;

@@ -69,6 +69,8 @@ final class Tableau {
   private final Index<BitSet> letters = new Index<>();
 
   private final int[] letterOfLabel;
+  private final boolean beginsByWaiting;
+  private final BitSet recurring = new BitSet();
   private Transition[][][] transitions = new Transition[4][][];
 
   Tableau(LtlFormula formula, StateGraph graph) {
@@ -82,6 +84,39 @@ final class Tableau {
       letterOfLabel[label] = letters.number(letter);
     }
     node(conjuncts(formula));
+    beginsByWaiting = formula.kind == LtlFormula.Kind.EVENTUALLY;
+  }
+
+  /**
+   * Returns whether the formula is {@code <>F}. A run may then stay in node 0 for any number of
+   * steps, but no accepted run stays there for ever.
+   */
+  boolean beginsByWaiting() {
+    return beginsByWaiting;
+  }
+
+  /** Returns false if no accepted run visits a node infinitely often. */
+  boolean canRecur(int node) {
+    return recurring.get(node);
+  }
+
+  /**
+   * Returns whether each obligation is part of an obligation {@code []F}. Otherwise nothing renews
+   * the largest other obligation, so a run can return to it only by postponing it in every step.
+   */
+  private boolean areRenewable(BitSet obligations) {
+    for (int i = obligations.nextSetBit(0); i >= 0; i = obligations.nextSetBit(i + 1)) {
+      boolean isRenewable = false;
+      for (int j = obligations.nextSetBit(0); j >= 0; j = obligations.nextSetBit(j + 1)) {
+        LtlFormula other = subformulas.items.get(j);
+        isRenewable |=
+            other.kind == LtlFormula.Kind.ALWAYS && other.contains(subformulas.items.get(i));
+      }
+      if (!isRenewable) {
+        return false;
+      }
+    }
+    return true;
   }
 
   Transition[] transitions(int node, int label) {
@@ -121,6 +156,7 @@ final class Tableau {
     }
     if (transitions[node] == null) {
       transitions[node] = new Transition[letters.items.size()][];
+      recurring.set(node, areRenewable(needed));
     }
     return node;
   }

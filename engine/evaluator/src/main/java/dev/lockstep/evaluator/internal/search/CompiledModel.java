@@ -54,6 +54,7 @@ final class CompiledModel {
     // With side effects, each successor is checked while the next-state relation is suspended.
     generator = isSequential ? new Evaluator(model.terms(), formulaBytes) : evaluator;
     next = generator.relation(model.next());
+    batch.trackDisjuncts(next);
     invariants = new CompiledPredicates(split.invariants(), evaluator);
     impliedInits = new CompiledPredicates(split.impliedInits(), evaluator);
     stateConstraints = new CompiledPredicates(split.stateConstraints(), evaluator);

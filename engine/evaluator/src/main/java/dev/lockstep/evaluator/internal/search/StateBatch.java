@@ -1,6 +1,7 @@
 package dev.lockstep.evaluator.internal.search;
 
 import dev.lockstep.evaluator.internal.code.ActionTracker;
+import dev.lockstep.evaluator.internal.code.CompiledRelation;
 import dev.lockstep.evaluator.internal.code.StateSink;
 import dev.lockstep.evaluator.internal.store.PredecessorLog;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
@@ -39,8 +40,11 @@ final class StateBatch implements StateSink, Successors {
   private long[] hashes = new long[INITIAL_CAPACITY];
   private long[] changes = new long[INITIAL_CAPACITY];
   private int[] actions = new int[INITIAL_CAPACITY];
+  private int[] disjuncts = new int[INITIAL_CAPACITY];
   private @Nullable ActionTracker tracker;
+  private @Nullable CompiledRelation relation;
   private int size;
+  private int generated;
   private int intermediate;
   private int uses;
   private Value @Nullable [] base;
@@ -130,6 +134,9 @@ final class StateBatch implements StateSink, Successors {
     if (tracker != null) {
       actions[size] = tracker.current();
     }
+    if (relation != null) {
+      disjuncts[size] = relation.disjunct();
+    }
     fingerprints[size] = fingerprintOf(hash);
     hashes[size] = hash;
     changes[size++] = changed;
@@ -185,6 +192,7 @@ final class StateBatch implements StateSink, Successors {
     hashes = Arrays.copyOf(hashes, 2 * size);
     changes = Arrays.copyOf(changes, 2 * size);
     actions = Arrays.copyOf(actions, 2 * size);
+    disjuncts = Arrays.copyOf(disjuncts, 2 * size);
   }
 
   @Override
@@ -220,7 +228,8 @@ final class StateBatch implements StateSink, Successors {
   }
 
   /** Returns the bit mask of the variables in which a state differs from the base. */
-  long changes(int index) {
+  @Override
+  public long changes(int index) {
     return changes[index];
   }
 
@@ -235,6 +244,21 @@ final class StateBatch implements StateSink, Successors {
       }
     }
     return false;
+  }
+
+  @Override
+  public long hash(int index) {
+    return hashes[index];
+  }
+
+  /** Makes this batch record the disjunct of a relation that generates each state. */
+  void trackDisjuncts(CompiledRelation next) {
+    relation = next;
+  }
+
+  @Override
+  public int disjunct(int index) {
+    return disjuncts[index];
   }
 
   /** Makes this batch record the action that generates each state. */
@@ -255,20 +279,44 @@ final class StateBatch implements StateSink, Successors {
     size = count;
   }
 
-  /** Removes the states that a constraint excludes, and returns the remaining ones. */
+  /** Moves the states that a constraint excludes behind the others, which keep their order. */
   Successors retainInModel() {
     int kept = 0;
     for (int i = 0; i < size; i++) {
       if (fingerprints[i] != OUTSIDE_MODEL) {
         if (kept != i) {
-          System.arraycopy(values, offset(i), values, offset(kept), variables);
-          fingerprints[kept] = fingerprints[i];
-          changes[kept] = changes[i];
+          swap(kept, i);
         }
         kept++;
       }
     }
+    generated = size;
     size = kept;
     return this;
+  }
+
+  private void swap(int one, int other) {
+    for (int i = 0; i < variables; i++) {
+      Value value = values[offset(one) + i];
+      values[offset(one) + i] = values[offset(other) + i];
+      values[offset(other) + i] = value;
+    }
+    swap(fingerprints, one, other);
+    swap(hashes, one, other);
+    swap(changes, one, other);
+    int disjunct = disjuncts[one];
+    disjuncts[one] = disjuncts[other];
+    disjuncts[other] = disjunct;
+  }
+
+  private static void swap(long[] items, int one, int other) {
+    long item = items[one];
+    items[one] = items[other];
+    items[other] = item;
+  }
+
+  @Override
+  public int generated() {
+    return generated;
   }
 }

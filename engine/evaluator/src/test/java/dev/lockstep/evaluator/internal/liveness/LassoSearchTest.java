@@ -27,6 +27,7 @@ final class LassoSearchTest {
 
   private static final int TRIES = Integer.getInteger("lockstep.lasso.tries", 1500);
   private static final long SEED = Long.getLong("lockstep.lasso.seed", 1);
+  private static final String EAGER = "lockstep.evaluator.eager";
   private static final int STATES = 5;
   private static final int MAX_RUN_LENGTH = 7;
 
@@ -52,6 +53,7 @@ final class LassoSearchTest {
         Optional<Lasso> found = LassoSearch.find(graph, formula, 1);
 
         assertThat(LassoSearch.find(graph, formula, 4)).as(about).isEqualTo(found);
+        assertThat(findEagerly(graph, formula)).as(about).isEqualTo(found);
         if (found.isPresent()) {
           satisfiable++;
           List<Edge> run = run(found.get(), graph, edges, about);
@@ -62,6 +64,28 @@ final class LassoSearchTest {
       }
     }
     assertThat(satisfiable).isBetween(TRIES / 5, TRIES - TRIES / 5);
+  }
+
+  /** Searches without first excluding the states that are on no fair loop. */
+  private static Optional<Lasso> findEagerly(StateGraph graph, LtlFormula formula) {
+    String before = System.getProperty(EAGER, "false");
+    System.setProperty(EAGER, "true");
+    try {
+      return LassoSearch.find(graph, formula, 1);
+    } finally {
+      System.setProperty(EAGER, before);
+    }
+  }
+
+  @Test
+  void loop_through_an_unreachable_state_is_no_run() {
+    LabeledGraph graph = new LabeledGraph(1);
+    graph.addInitial(0);
+    graph.add(List.of(new LabeledGraph.Edge(0, new BitSet())));
+    graph.add(List.of(new LabeledGraph.Edge(1, BitSet.valueOf(new long[] {1}))));
+
+    assertThat(graph.find(P.eventually())).isEmpty();
+    assertThat(graph.find(infinitelyOften(P))).isEmpty();
   }
 
   @Test

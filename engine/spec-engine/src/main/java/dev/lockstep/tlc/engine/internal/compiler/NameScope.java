@@ -66,6 +66,11 @@ public final class NameScope {
     return NameTranslator.isVariable(name) ? this : enclosingSubstitution;
   }
 
+  /** Returns whether this scope is inside an instance that substitutes a variable. */
+  public boolean substitutesVariables() {
+    return substitution() != null;
+  }
+
   /**
    * Returns the position of a variable's substitution among the substitutions that enclose {@code
    * place}, counting from the innermost. Returns -1 if this scope does not substitute the variable,

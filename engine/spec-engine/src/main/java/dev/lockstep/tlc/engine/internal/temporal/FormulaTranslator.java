@@ -6,6 +6,7 @@ import static dev.lockstep.tlc.engine.internal.checking.LiveExpressions.operands
 
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.liveness.Propositions;
+import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
@@ -13,8 +14,10 @@ import dev.lockstep.tlc.engine.internal.checking.LiveExpressions.Kind;
 import dev.lockstep.tlc.engine.internal.compiler.NameScope;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
@@ -62,6 +65,33 @@ final class FormulaTranslator {
 
   Propositions propositions() {
     return propositions;
+  }
+
+  /**
+   * Describes the actions of the translated formula to its {@link Propositions}, so that a search
+   * can recognise them in the next-state relation.
+   */
+  void describeActions() {
+    if (translator.terms().purity() != Purity.PURE) {
+      return;
+    }
+    Map<List<Object>, Term> relations = new HashMap<>();
+    for (int number = 0; number < origins.size(); number++) {
+      LiveExprNode leaf = origins.get(number).predicate();
+      boolean isEnabled = kind(leaf) == Kind.ENABLED;
+      ExprNode subscript = isEnabled || kind(leaf) == Kind.ACTION ? subscript(leaf) : null;
+      if (subscript == null) {
+        continue;
+      }
+      NameScope scope = scope(leaf);
+      // The ENABLED of an instance asks for values of the instance's variables, and not of ours.
+      if (!isEnabled || !scope.substitutesVariables()) {
+        ExprNode action = expression(leaf, isEnabled ? "pred" : "body");
+        List<Object> key = List.of(action.getUid(), context(leaf));
+        Term relation = relations.computeIfAbsent(key, absent -> translator.action(action, scope));
+        propositions.describe(number, isEnabled, relation, translator.unchanged(subscript, scope));
+      }
+    }
   }
 
   /** Returns the origins, indexed by the numbers of their propositions. */
@@ -168,8 +198,12 @@ final class FormulaTranslator {
   }
 
   private NameScope scope(LiveExprNode leaf) {
+    return translator.scope(context(leaf));
+  }
+
+  private static Context context(LiveExprNode leaf) {
     Class<?> owner = kind(leaf) == Kind.ACTION ? leaf.getClass() : leaf.getClass().getSuperclass();
-    return translator.scope((Context) TlcInternals.get(owner, "con", leaf));
+    return (Context) TlcInternals.get(owner, "con", leaf);
   }
 
   private static @Nullable ExprNode subscript(LiveExprNode leaf) {

@@ -107,6 +107,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     }
     FormulaTranslator formulas = new FormulaTranslator(tool, translator);
     LtlFormula formula = formulas.translate(parsed.tree());
+    formulas.describeActions();
     return new TemporalCheck(
         formula,
         new LivenessCheck(model, formulas.propositions(), directory, memoryBytes),
