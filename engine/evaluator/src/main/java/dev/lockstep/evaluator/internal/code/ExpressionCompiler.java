@@ -119,7 +119,11 @@ final class ExpressionCompiler {
         switch (op) {
           case ENABLED -> readsAllVariables(term);
           case EQUAL, PAIRS_EQUAL -> hasPrimedOperand(term);
-          case AND, OR, NOT, IF, LET, EXISTS -> readsPrimed(term);
+          case AND, OR, NOT, IF, LET -> readsPrimed(term);
+          // A search among many values is worth a lookup if other steps can have the same key.
+          case EXISTS ->
+              readsPrimed(term)
+                  && (readsAllVariables(term) || !ItemSource.generates(term.operand(0)));
           default -> term.assigns();
         };
     if (comparesNext && uncached.add(term)) {
