@@ -1,6 +1,7 @@
 package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -102,6 +103,46 @@ class OwnCheckpointTest {
     assertThat(resumed.result().verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(resumed.result().distinct()).isEqualTo(5000);
     assertThat(resumed.actions().getFirst().steps()).isEqualTo(5000);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Limit == JsonDeserialize(File).limit | Limit                       | 0
+          Limit == JsonDeserialize(File).limit | Other                       | Limit
+          Unused == 0                          | JsonDeserialize(File).limit | 0
+          """)
+  void a_checkpoint_resumes_only_with_the_same_input_file(
+      String definition, String limit, String other) throws Exception {
+    Path input = Files.writeString(directory.resolve("limit.json"), "{\"limit\": 9000}");
+    SpecSource source =
+        TestSpecs.sourceOf(
+            directory,
+            "Limited",
+            """
+            EXTENDS Naturals, Json
+            CONSTANTS File, Other
+            VARIABLE x
+            Init == x = 0
+            Next == x' = (x + 1) %% 5000
+            %s
+            Inv == x # %s
+            """
+                .formatted(definition, limit),
+            "INIT Init NEXT Next INVARIANT Inv CONSTANTS File = \"%s\" Other %s %s"
+                .formatted(input, other.equals("0") ? "=" : "<-", other));
+    Path folder = createCheckpoint(source);
+
+    Files.writeString(input, "{\"limit\": 1}");
+    assertThatThrownBy(() -> search(source, folder, 1, OptionalLong.empty(), true))
+        .hasMessageContaining("what differs: the files");
+
+    Files.writeString(input, "{\"limit\": 9000}");
+    SearchResult resumed = search(source, folder, 1, OptionalLong.empty(), true);
+    assertThat(resumed.result().verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(kept(resumed).recovered()).isPresent();
   }
 
   private static void assertSame(SearchResult resumed, SearchResult uninterrupted) {

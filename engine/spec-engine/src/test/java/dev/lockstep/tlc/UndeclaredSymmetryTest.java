@@ -81,6 +81,10 @@ class UndeclaredSymmetryTest {
           I == ToString(up) # "{c}"                          | INVARIANT I                                   | []
           I == Len(FoldSet(LAMBDA n, s : Append(s, n), <<>>, up)) < 4 | INVARIANT I                          | []
           G(S) == {CHOOSE n \\in S \\union Node : TRUE}  M == INSTANCE Inner WITH F <- G, S <- up  I == M!Holds | INVARIANT I | []
+          # Whether an assertion is evaluated depends on the order of the names.
+          I == Cardinality(up) # 2 \\/ \\E n \\in Node : n \\in up \\/ Assert(FALSE, "x") | INVARIANT I      | []
+          F(p) == \\E n \\in Node : n \\in up \\/ p  I == Cardinality(up) # 2 \\/ F(Assert(up = {}, "x")) | INVARIANT I | []
+          I == Assert(\\A n \\in up : n \\in Node, "x")          | INVARIANT I                                   | [[a, b, c]]
           # The configuration replaces a definition.
           I == Any1(up)  Bad(S) == S # {Other}               | INVARIANT I CONSTANTS Any1 <- Bad Other = c   | [[a, b]]
           I == Any1(up) # ""                                 | INVARIANT I CONSTANT Any1 <- ToString         | []

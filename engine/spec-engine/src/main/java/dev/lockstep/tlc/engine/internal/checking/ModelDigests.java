@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.checking;
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Tlc;
+import dev.lockstep.tlc.engine.internal.interpreted.ExternalInputs;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
 import dev.lockstep.tlc.internal.SourceDigest;
@@ -39,6 +40,8 @@ public final class ModelDigests {
 
   private static final String CONFIGURATION = "the configuration";
 
+  private static final String INPUTS = "the files, environment variables or random constants";
+
   /** Matches the queries whose results contain line numbers, which a spec could put in a state. */
   private static final Pattern READS_LOCATIONS =
       Pattern.compile("TLCGet\\s*\\(\\s*\"(action|spec)\"");
@@ -56,6 +59,7 @@ public final class ModelDigests {
       parts.put(NO_DEADLOCK, digest(NO_DEADLOCK));
     }
     ModelReductions.extension(spec.tool()).ifPresent(sets -> parts.put(SYMMETRY, digest(sets)));
+    parts.put(INPUTS, digest(String.join("\n", ExternalInputs.of(spec))));
     for (Path module : spec.diagnostics().modules()) {
       String name = String.valueOf(module.getFileName());
       parts.put(name, digest(Files.readAllBytes(module)));
@@ -95,6 +99,10 @@ public final class ModelDigests {
   public static List<String> differencesFromCheckpoint(
       LoadedSpec spec, SpecSource source, Map<String, String> stored) throws IOException {
     List<String> differences = new ArrayList<>(differences(forCheckpoint(spec, source), stored));
+    if (!stored.containsKey(INPUTS)) {
+      // Earlier releases did not record the inputs.
+      differences.remove(INPUTS);
+    }
     if (differences.isEmpty()) {
       return differences;
     }

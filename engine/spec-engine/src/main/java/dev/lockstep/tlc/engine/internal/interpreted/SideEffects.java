@@ -165,7 +165,7 @@ public final class SideEffects {
    * Returns the name of an operator if it belongs to a module that interacts with TLC or its
    * environment, and an empty string otherwise.
    */
-  private static String nameInTlc(SymbolNode operator) {
+  static String nameInTlc(SymbolNode operator) {
     if (!(operator instanceof OpDefNode definition)) {
       return "";
     }

@@ -59,6 +59,8 @@ public final class UndeclaredSymmetry {
       this.obstacle = "the configuration has a VIEW";
     } else if (!spec.postconditionNames().isEmpty()) {
       this.obstacle = "the model has a condition on the whole state space";
+    } else if (QuantifiedAssertions.occurIn(spec.tool())) {
+      this.obstacle = "an Assert may be evaluated below a quantifier that stops early";
     } else {
       this.obstacle = detect();
     }
