@@ -9,6 +9,7 @@ import dev.lockstep.mutation.MutationModel;
 import dev.lockstep.mutation.MutationPlan;
 import dev.lockstep.mutation.MutationReport;
 import dev.lockstep.mutation.MutationRun;
+import dev.lockstep.mutation.SpecMutant;
 import dev.lockstep.prover.internal.infer.InferenceRun;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
@@ -38,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -293,7 +295,8 @@ final class WrongSpecsTest {
       Set<String> proved = proved(files);
       List<MutationModel> models = modelsThatCheck(proved, files);
       String spec = provedModule(files);
-      MutationPlan plan = MutationPlan.of(models, mutation -> mutation.module().equals(spec));
+      MutationPlan plan =
+          sample(MutationPlan.of(models, mutation -> mutation.module().equals(spec)));
       MutationRun.Options options =
           new MutationRun.Options(
               Runtime.getRuntime().availableProcessors(),
@@ -314,6 +317,19 @@ final class WrongSpecsTest {
     }
     System.out.println(protocol + ", mutants: " + statuses);
     assertThat(statuses).doesNotContainValue(ProofStatus.PROVED).containsValue(ProofStatus.OPEN);
+  }
+
+  /** Returns all mutants, or a random sample if {@code lockstep.mutants} limits their number. */
+  private static MutationPlan sample(MutationPlan plan) {
+    int size = Integer.getInteger("lockstep.mutants", Integer.MAX_VALUE);
+    if (size >= plan.mutants().size()) {
+      return plan;
+    }
+    long seed = Long.getLong("seed", 1);
+    System.out.printf("%d of %d mutants, -Dseed=%d%n", size, plan.mutants().size(), seed);
+    List<SpecMutant> shuffled = new ArrayList<>(plan.mutants());
+    Collections.shuffle(shuffled, new Random(seed));
+    return plan.only(shuffled.subList(0, size)::contains);
   }
 
   /**
