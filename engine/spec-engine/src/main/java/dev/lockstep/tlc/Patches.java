@@ -56,6 +56,7 @@ final class Patches {
           "LambdaMode",
           "LargestInteger",
           "LiteralOperator",
+          "MixedPermutations",
           "MixedSuccessors",
           "NamesakeLevel",
           "NestedSpec",

@@ -281,6 +281,24 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("MixedPermutations")
+  void a_symmetry_may_exchange_values_of_different_kinds() throws Exception {
+    String model =
+        """
+        CONSTANTS Node, A, B
+        VARIABLE f
+        Values == <<0, "x", {}, <<1, 1>>, 1 :> 2 @@ 3 :> 0, 1 :> 3 @@ 2 :> 0, [a |-> 1], A, B>>
+        Init == f = [n \\in Node |-> 0]
+        Next == \\E n \\in Node, i \\in DOMAIN Values : f' = [f EXCEPT ![n] = Values[i]]
+        Sym == Permutations(Node)
+        """;
+    String config = STEPS + "SYMMETRY Sym CONSTANTS Node = {a, b, c} A = A_1 B = B_1";
+
+    // This is the number of multisets that have three of nine values.
+    assertThat(assertHolds(model, config)).isEqualTo(165);
+  }
+
+  @Test
   @Patch("FunctionForms")
   void records_and_tuples_behave_like_the_functions_that_they_equal() throws Exception {
     assertAllTrue(

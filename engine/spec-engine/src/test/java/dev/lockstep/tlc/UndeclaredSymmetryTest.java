@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which symmetry a check uses when it is asked to find one. */
 @Tag("ci")
@@ -26,6 +27,9 @@ class UndeclaredSymmetryTest {
       Any1(S) == TRUE
       Open == Nat
       """;
+
+  /** The number of partial functions on three nodes, up to the names of the nodes. */
+  private static final int MIXED_CLASSES = 16;
 
   @TempDir private Path directory;
 
@@ -118,6 +122,46 @@ class UndeclaredSymmetryTest {
     if (!run.report().isUsed()) {
       assertThat(run.result().distinct()).isEqualTo(whole.distinct());
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOCKSTEP", "TLC"})
+  void a_function_may_have_values_of_different_kinds(Engine engine) throws Exception {
+    Result holds = SymmetricRun.check(mixedSource(""), engine).result();
+    Result violated = SymmetricRun.check(mixedSource("INVARIANT Few"), engine).result();
+
+    assertThat(holds.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(holds.distinct()).isEqualTo(MIXED_CLASSES);
+    assertThat(holds.warnings()).isEmpty();
+    assertThat(violated.property()).contains("Few");
+    assertThat(violated.trace()).hasSize(4);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @EnumSource(names = {"AUTO", "TLC"})
+  void a_distributed_check_permutes_values_of_different_kinds(Engine engine) throws Exception {
+    SpecSource source = mixedSource("");
+
+    Result result = SymmetricRun.of(() -> DistributedRuns.check(source, engine)).result();
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.distinct()).isEqualTo(MIXED_CLASSES);
+  }
+
+  private SpecSource mixedSource(String config) {
+    return TestSpecs.sourceOf(
+        directory,
+        "Mixed",
+        """
+        CONSTANT Node
+        VARIABLES vote, voters
+        Init == vote = [n \\in Node |-> "none"] /\\ voters = {}
+        Next == \\E n, m \\in Node :
+          vote' = [vote EXCEPT ![n] = [for |-> m]] /\\ voters' = voters \\union {n}
+        Few == voters # Node
+        """,
+        "INIT Init NEXT Next CONSTANT Node = {a, b, c} " + config);
   }
 
   @Tag("long")

@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * Finds the least state, in TLC's order of values, among all permutations of a state under the
  * model's symmetry. If a model has both a symmetry and a view, TLC applies the view to that least
- * state. This class performs the same comparisons as TLC, and so fails in the same cases. This
+ * state. Values of different kinds are ordered as in the TLC patch {@code MixedPermutations}. This
  * class is not thread-safe.
  */
 public final class LeastStateFinder {
@@ -71,7 +71,7 @@ public final class LeastStateFinder {
       Value left = image(variable, one);
       Value right = image(variable, other);
       if (!left.is(right)) {
-        return ValueOrder.compare(left, right);
+        return ValueOrder.compareAnyKinds(left, right);
       }
     }
     return 0;

@@ -1,6 +1,5 @@
 package dev.lockstep.evaluator.internal.symmetry;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +38,9 @@ public final class OrbitHasher {
   private final int variables;
   private final RenamingHasher permuted;
   private final @Nullable Signatures signatures;
-  private final VariableShapes shapes;
-  private final LeastStateFinder leastState;
 
   public OrbitHasher(PermutationGroup group, int variables, long memoryBytes) {
-    long share = memoryBytes / 3;
+    long share = memoryBytes / 2;
     boolean isSmall = group.order() <= MAX_SMALL_ORDER;
     this.order = group.order();
     this.variables = variables;
@@ -54,8 +51,6 @@ public final class OrbitHasher {
             : new Signatures(
                 new RenamingHasher(group, marks(group), group.degree(), share),
                 new SortingPermutations(group));
-    this.shapes = new VariableShapes(variables);
-    this.leastState = new LeastStateFinder(group, variables, share);
   }
 
   private static long[][] images(PermutationGroup group) {
@@ -77,22 +72,10 @@ public final class OrbitHasher {
     return names;
   }
 
-  /**
-   * Returns the hash of a state's orbit.
-   *
-   * @throws EvaluationException if TLC cannot compare the state with its permutations
-   */
+  /** Returns the hash of a state's orbit. */
   public long of(Value[] values, int offset) {
-    long misses = permuted.misses();
     long least =
         signatures == null ? leastOfAll(values, offset) : leastOfSorted(signatures, values, offset);
-    if (permuted.misses() != misses) {
-      shapes.addState(values, offset);
-    }
-    if (shapes.isMixed()) {
-      // The result is unused. The call only ensures that we fail in the same cases as TLC.
-      leastState.of(values, offset);
-    }
     // Mix again, because the minimum of several hashes is not uniformly distributed.
     return Value.mix(least);
   }

@@ -59,11 +59,6 @@ final class RenamingHasher {
     this.stack = new long[2 * width];
   }
 
-  /** Returns the number of cache misses. */
-  long misses() {
-    return misses;
-  }
-
   /**
    * Returns an array whose first {@code width} entries are the hashes of a state under consecutive
    * renamings, starting with {@code firstRenaming}.

@@ -20,11 +20,20 @@ public final class ValueOrder {
   }
 
   public static int compare(Value left, Value right) {
+    return compare(left, right, /* startsStrict= */ true);
+  }
+
+  /** Compares like {@link #compare}, but orders values of different kinds instead of failing. */
+  public static int compareAnyKinds(Value left, Value right) {
+    return compare(left, right, /* startsStrict= */ false);
+  }
+
+  private static int compare(Value left, Value right, boolean startsStrict) {
     Value one = left;
     Value two = right;
     // Inside functions with different domains, values of any kinds can be compared. This matches
     // the TLC patch UnlikeFields.
-    boolean isStrict = true;
+    boolean isStrict = startsStrict;
     while (one.hash != two.hash) {
       if (isStrict && !areComparable(one, two)) {
         throw incomparable();

@@ -3,7 +3,6 @@ package dev.lockstep.evaluator.internal.symmetry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -80,20 +79,23 @@ class SymmetryTest {
   }
 
   @Test
-  void hashing_fails_if_tlc_cannot_compare_a_state_with_its_permutation() {
+  void permutation_may_exchange_values_of_different_kinds() {
     Value both = Sets.of(point(0), point(1));
     for (Value mixed :
         List.of(
             Value.function(both, new Value[] {Value.of(1), TEXT}),
             Value.function(both, new Value[] {Value.EMPTY_SEQUENCE, Value.EMPTY_SET}),
             Sets.of(Value.sequence(point(0), TEXT), Value.sequence(point(1), Value.TRUE)))) {
-      OrbitHasher orbitHash = new OrbitHasher(new PermutationGroup(generatedBy("10")), 2, 1);
+      PermutationGroup group = new PermutationGroup(generatedBy("10"));
+      OrbitHasher orbitHash = new OrbitHasher(group, 2, 1);
+      LeastStateFinder leastState = new LeastStateFinder(group, 2, 1);
+      Value[] state = {NONE, mixed};
+      Value[] image = leastState.permuted(state, 1);
 
-      // Here the first variable decides the comparison.
       assertThat(orbitHash.of(new Value[] {point(0), mixed}, 0))
           .isNotEqualTo(orbitHash.of(new Value[] {point(1), mixed}, 0));
-      assertThatThrownBy(() -> orbitHash.of(new Value[] {NONE, mixed}, 0))
-          .isInstanceOf(EvaluationException.class);
+      assertThat(orbitHash.of(state, 0)).isEqualTo(orbitHash.of(image, 0));
+      assertThat(leastState.of(state, 0)[1].hash()).isEqualTo(leastState.of(image, 0)[1].hash());
     }
   }
 

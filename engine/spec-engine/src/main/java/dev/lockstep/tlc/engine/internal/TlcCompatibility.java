@@ -28,6 +28,8 @@ import tlc2.tool.impl.ModelConfig;
 import tlc2.tool.liveness.TableauNodePtrTable;
 import tlc2.util.Vect;
 import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.FcnRcdValue;
+import tlc2.value.impl.IntValue;
 import tlc2.value.impl.LazyValue;
 import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.UndefValue;
@@ -230,6 +232,17 @@ public final class TlcCompatibility {
    */
   public static boolean hasExtensionModules() {
     return methodWithoutParameters(Evaluation.class, "silent").isPresent();
+  }
+
+  /**
+   * Returns whether TLC compares all keys of two functions before their values. TLC 1.7 alternates
+   * between keys and values.
+   */
+  public static boolean comparesKeysFirst() {
+    Value[] low = {IntValue.gen(0), IntValue.gen(2)};
+    Value[] high = {IntValue.gen(0), IntValue.gen(3)};
+    Value[] large = {IntValue.gen(1), IntValue.gen(1)};
+    return new FcnRcdValue(low, large, true).compareTo(new FcnRcdValue(high, low, true)) < 0;
   }
 
   /** Returns whether TLC has the bug that {@code NodeTablePatch} corrects. TLC 1.8 does not. */

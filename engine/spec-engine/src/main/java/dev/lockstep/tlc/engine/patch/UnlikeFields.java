@@ -1,18 +1,11 @@
 package dev.lockstep.tlc.engine.patch;
 
-import java.util.ArrayList;
+import static dev.lockstep.tlc.engine.patch.MixedOrder.kind;
+import static dev.lockstep.tlc.engine.patch.MixedOrder.table;
+
 import java.util.Arrays;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.EnumerableValue;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.IntValue;
 import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.UserValue;
 import tlc2.value.impl.Value;
 import util.UniqueString;
 
@@ -63,7 +56,7 @@ final class UnlikeFields {
       if (haveSameDomain(one, (Value) two)) {
         throw e;
       }
-      return compareAnyKinds(value, (Value) other);
+      return MixedOrder.compare(value, (Value) other, /* isKeysFirst= */ false);
     }
   }
 
@@ -83,64 +76,5 @@ final class UnlikeFields {
         ? Arrays.equals(record.names, other.names, UniqueString::compareTo)
         : Arrays.equals(
             table(one).getDomainAsValues(), table(two).getDomainAsValues(), Value::compareTo);
-  }
-
-  /**
-   * Compares two values in TLC's order, extended so that values of different kinds are ordered by
-   * kind.
-   */
-  private static int compareAnyKinds(Value one, Value two) {
-    if (kind(one) != kind(two)) {
-      return kind(one) - kind(two);
-    }
-    List<Value> parts = parts(one);
-    List<Value> others = parts(two);
-    if (parts == null || others == null) {
-      return one.compareTo(two);
-    }
-    int order = parts.size() - others.size();
-    for (int i = 0; order == 0 && i < parts.size(); i++) {
-      order = compareAnyKinds(parts.get(i), others.get(i));
-    }
-    return order;
-  }
-
-  /**
-   * Returns the elements of a set, or the alternating keys and values of a function, in the order
-   * in which TLC compares them.
-   */
-  private static @Nullable List<Value> parts(Value value) {
-    if (value instanceof EnumerableValue) {
-      return ((SetEnumValue) value.toSetEnum()).elements().all();
-    }
-    if (value.toFcnRcd() == null) {
-      return null;
-    }
-    FcnRcdValue function = table(value);
-    Value[] keys = function.getDomainAsValues();
-    List<Value> parts = new ArrayList<>();
-    for (int i = 0; i < keys.length; i++) {
-      parts.add(keys[i]);
-      parts.add(function.values[i]);
-    }
-    return parts;
-  }
-
-  private static FcnRcdValue table(Value function) {
-    return (FcnRcdValue) function.toFcnRcd().normalize();
-  }
-
-  /** Returns the rank of a value's kind. Model values come first, as in TLC. */
-  private static int kind(Value value) {
-    if (value instanceof ModelValue) {
-      return 0;
-    } else if (value instanceof BoolValue) {
-      return 1;
-    } else if (value instanceof IntValue) {
-      return 2;
-    } else if (value instanceof StringValue) {
-      return 3;
-    }
-    return (value instanceof EnumerableValue || value instanceof UserValue) ? 4 : 5;
   }
 }
