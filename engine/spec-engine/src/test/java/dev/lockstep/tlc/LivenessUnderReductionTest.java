@@ -55,6 +55,7 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
       View == bit
       Short == Len(past) < 1000000
       Goal == bit < 2
+      Done == TRUE
       Returns == []<>(bit = 0)
       Settles == <>[](bit = 1)
       StaysShort == <>[](CASE bit = 0 -> Short [] OTHER -> Short)
@@ -66,7 +67,8 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
     "Spec PROPERTY StaysShort, StaysShort reads past",
     "Counting PROPERTY Replaced CONSTANT Goal <- Short, Replaced reads past",
     "Tiring PROPERTY Returns, a fairness condition reads past",
-    "Bounded PROPERTY Settles, only up to the VIEW"
+    "Tiring PROPERTY Settles, only up to the VIEW",
+    "Bounded PROPERTY Settles POSTCONDITION Done, only up to the VIEW"
   })
   void a_verdict_that_depends_on_a_hidden_variable_is_inconclusive(String config, String reason)
       throws Exception {
@@ -74,6 +76,16 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
 
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(result.reason()).contains(reason);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AUTO", "TLC"})
+  void a_loop_that_exists_only_under_the_view_is_no_violation(Engine engine) throws Exception {
+    Result result =
+        check(source(HISTORY, "VIEW View SPECIFICATION Bounded PROPERTY Settles"), engine);
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.distinct()).isEqualTo(2);
   }
 
   @ParameterizedTest

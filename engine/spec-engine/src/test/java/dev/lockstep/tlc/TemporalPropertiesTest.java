@@ -293,8 +293,8 @@ final class TemporalPropertiesTest {
             TestSpecs.sourceOf(directory, "Hidden", body, "SPECIFICATION Fair" + config),
             engine,
             1);
-    assertThat(fair.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(fair.reason()).contains("Returns", "leaves out c");
+    assertThat(fair.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(fair.warnings()).anyMatch(warning -> warning.contains("again without the VIEW"));
 
     Result idle =
         check(

@@ -59,7 +59,7 @@ class FairActionsTest {
     if (!SeededComparisonRunner.isReplay()) {
       assertThat(findings.shareOf("HOLDS")).isGreaterThan(0.1);
       assertThat(findings.shareOf("VIOLATED")).isGreaterThan(0.1);
-      assertThat(findings.shareOf("INCONCLUSIVE")).isLessThan(0.1);
+      assertThat(findings.shareOf("INCONCLUSIVE")).isZero();
       assertThat(findings.shareOfFallbacks()).isLessThan(0.15);
     }
   }
@@ -87,6 +87,25 @@ class FairActionsTest {
         .isEqualTo(ComparableOutcome.ERROR);
   }
 
+  /** Under the view, one engine finds a loop in which {@code last} does not return to its value. */
+  @Test
+  void verdict_does_not_depend_on_the_loop_that_is_found_under_a_view() throws Exception {
+    String definitions =
+        """
+        A(p) == x # p /\\ x' \\in {x, 1} /\\ f' = [f EXCEPT ![p] = 1] /\\ last' = p
+        B(p) == f[p] = 0 /\\ UNCHANGED f /\\ x' = (x + 1) % 3 /\\ last' = 0
+        C == \\E p \\in {1, 1 + (x % 2)} : last' = p /\\ x' \\in {x, 1} /\\ UNCHANGED f
+        Next == (\\E p \\in 1..2 : A(p) \\/ B(p)) \\/ C \\/ B(2)
+        Fair == WF_vars(A(1)) /\\ SF_vars(A(1) \\/ A(2)) /\\ \\A q \\in 1..2 : WF_vars(A(q) \\/ B(q))
+        Spec == Init /\\ [][Next]_<<vars, last>> /\\ Fair
+        Property == []<><<A(2) \\/ B(1)>>_vars
+        """;
+    SpecSource source = write(folder, definitions, "VIEW vars");
+
+    assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.AUTO).verdict())
+        .isEqualTo("VIOLATED");
+  }
+
   private static void compare(long seed, Path folder, ComparisonResults findings) throws Exception {
     Random random = SeededComparisonRunner.random(seed);
     String reduction =
@@ -95,11 +114,7 @@ class FairActionsTest {
     SpecSource source = write(folder, fill(RANDOM_DEFINITIONS, random), reduction);
     ComparableOutcome expected = ComparableOutcome.check(source, Engine.TLC, 1).outcome();
     OutcomeWithFallback answer = ComparableOutcome.check(source, Engine.AUTO, 1);
-    // The actions differ in the variable that the view hides, so either engine may distrust it.
-    if (reduction.contains("VIEW")
-        && List.of(expected.verdict(), answer.outcome().verdict()).contains("INCONCLUSIVE")) {
-      findings.recordAgreement("INCONCLUSIVE");
-    } else if (!answer.outcome().equals(expected)) {
+    if (!answer.outcome().equals(expected)) {
       findings.recordDifference("%s, but for TLC %s".formatted(answer, expected));
     } else if (answer.fallback().isPresent()) {
       findings.recordFallback(answer.fallback().get(), "seed " + seed);

@@ -81,6 +81,11 @@ public final class UnreducedSearch {
     }
   }
 
+  /** Returns the counts of the states and steps that this search has examined. */
+  public Progress counts() {
+    return graph.counts();
+  }
+
   /** Returns whether {@link #findViolation} has examined all behaviours. */
   public boolean isComplete() {
     return isComplete;

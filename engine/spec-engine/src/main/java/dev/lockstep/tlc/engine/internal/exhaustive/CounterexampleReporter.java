@@ -49,10 +49,12 @@ final class CounterexampleReporter {
   private final LoadedSpec spec;
   private final PrintBuffer printBuffer;
   private final CounterexampleReview review;
+  private final BooleanSupplier isCancelled;
   private volatile @Nullable Result unexplained;
 
   CounterexampleReporter(LoadedSpec spec, PrintBuffer printBuffer, BooleanSupplier isCancelled) {
     this.review = CounterexampleReview.ofSearch(spec, isCancelled);
+    this.isCancelled = isCancelled;
     this.spec = spec;
     this.printBuffer = printBuffer;
   }
@@ -78,10 +80,11 @@ final class CounterexampleReporter {
 
   Result violated(Violation violation, List<TLCStateInfo> run, OptionalInt loop, Progress counts) {
     if (loop.isPresent()) {
-      Optional<String> doubt =
-          LoopUnderView.reasonForDoubt(spec, violation.property(), states(run), loop.getAsInt());
-      if (doubt.isPresent()) {
-        return StepChecker.noViolation(counts).inconclusive(doubt.get());
+      Optional<Result> corrected =
+          LoopUnderView.correction(
+              spec, violation.property(), states(run), loop.getAsInt(), counts, isCancelled);
+      if (corrected.isPresent()) {
+        return corrected.get();
       }
       if (new ViolatedProperties(spec.tool()).hasFiniteCounterexamples(violation.property())) {
         CheckSettings.current().listener().temporalSafetyViolated();

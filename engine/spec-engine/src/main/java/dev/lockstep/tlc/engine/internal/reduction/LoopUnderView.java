@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
+import dev.lockstep.tlc.ModelChecker.Progress;
+import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.TlcLasso;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
@@ -7,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 
@@ -19,6 +22,23 @@ import tlc2.tool.impl.FastTool;
 public final class LoopUnderView {
 
   private LoopUnderView() {}
+
+  /**
+   * Returns the result that replaces a counterexample, or empty if the counterexample is valid. The
+   * engines may find different loops, so a doubtful loop leads to a bounded search without the view.
+   *
+   * @param loop the index of the state that follows the last state
+   */
+  public static Optional<Result> correction(
+      LoadedSpec spec,
+      String property,
+      List<TLCState> run,
+      int loop,
+      Progress counts,
+      BooleanSupplier isCancelled) {
+    return reasonForDoubt(spec, property, run, loop)
+        .map(doubt -> new TemporalViewReview(spec, counts, isCancelled).afterDoubtfulLoop(doubt));
+  }
 
   /**
    * Returns the reason why the run may not violate the property, or empty if the counterexample is

@@ -15,9 +15,10 @@ import java.util.function.BooleanSupplier;
 import tlc2.util.IdThread;
 
 /**
- * Decides whether temporal properties hold after a search under a VIEW has found no violation. If
- * there is a reason to doubt the view, a bounded search without it follows. If that search is
- * incomplete, the check is inconclusive. The methods return empty if the model holds.
+ * Decides whether temporal properties hold after a search under a VIEW has found no violation, or
+ * only a doubtful loop. If there is a reason to doubt the view, a bounded search without it follows.
+ * If that search is incomplete, the check is inconclusive. An empty result means that the model
+ * holds.
  */
 final class TemporalViewReview {
 
@@ -32,7 +33,9 @@ final class TemporalViewReview {
   private final LoadedSpec spec;
   private final Progress counts;
   private final BooleanSupplier cancelled;
-  private boolean hasCheckedAllStates;
+
+  /** The counts of the search without the view, if that search has been complete. */
+  private Optional<Progress> completeCounts = Optional.empty();
 
   TemporalViewReview(LoadedSpec spec, Progress counts, BooleanSupplier cancelled) {
     this.spec = spec;
@@ -90,9 +93,27 @@ final class TemporalViewReview {
     return hasDifference || read.isPresent() ? search(STATES_AS_PRECAUTION) : Optional.empty();
   }
 
+  /** Reviews a model whose search has ended at a loop that may close only up to the view. */
+  Result afterDoubtfulLoop(String doubt) {
+    // A postcondition would see the counterexample and the registers of the first search.
+    Optional<Result> violated =
+        spec.postconditions().isEmpty() ? search(STATES_IF_DOUBTFUL) : Optional.empty();
+    if (violated.isPresent()) {
+      return violated.get();
+    }
+    if (completeCounts.isEmpty()) {
+      return StepChecker.noViolation(counts).inconclusive(doubt);
+    }
+    spec.diagnostics()
+        .warn(
+            "a loop that violates a temporal property exists only under the VIEW, so the model was"
+                + " checked again without the VIEW");
+    return StepChecker.noViolation(counts.queued() == 0 ? counts : completeCounts.get());
+  }
+
   /** Returns whether the search without the view has been complete. */
   boolean hasCheckedAllStates() {
-    return hasCheckedAllStates;
+    return completeCounts.isPresent();
   }
 
   private static boolean trustsView() {
@@ -124,7 +145,7 @@ final class TemporalViewReview {
 
   private Optional<Result> decide(String doubt) {
     Optional<Result> violated = search(STATES_IF_DOUBTFUL);
-    if (violated.isPresent() || hasCheckedAllStates) {
+    if (violated.isPresent() || hasCheckedAllStates()) {
       return violated;
     }
     return Optional.of(
@@ -148,7 +169,7 @@ final class TemporalViewReview {
     try {
       UnreducedSearch search = new UnreducedSearch(spec, cancelled);
       Optional<Result> violated = search.findViolation(maxStates, counts);
-      hasCheckedAllStates = search.isComplete();
+      completeCounts = search.isComplete() ? Optional.of(search.counts()) : Optional.empty();
       return violated;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A search that has failed is incomplete.
