@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -82,6 +83,36 @@ class FairActionsTest {
         """
             .formatted(actions);
     SpecSource source = write(folder, definitions, "");
+
+    assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.AUTO).verdict())
+        .isEqualTo(ComparableOutcome.ERROR);
+  }
+
+  /**
+   * TLC evaluates these properties in a state before it expands the state, so it meets their error
+   * before the error of the action or the violation of the invariant.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0    | <>(ENABLED <<A>>_vars /\\ x < 0) | TRUE
+          3    | <>(ENABLED <<A>>_vars /\\ x < 0) | TRUE
+          1500 | <>(ENABLED <<A>>_vars /\\ x < 0) | TRUE
+          9    | <>(6 \\div (3 - x) < 0)          | x < 4
+          """)
+  void error_in_a_property_comes_before_the_expansion_of_its_state(
+      int limit, String property, String invariant) throws Exception {
+    String definitions =
+        """
+        A == (CASE x < %d -> x' = x + 1) /\\ UNCHANGED <<f, last>>
+        Spec == Init /\\ [][A]_<<vars, last>> /\\ WF_vars(A)
+        Property == %s
+        Invariant == %s
+        """
+            .formatted(limit, property, invariant);
+    SpecSource source = write(folder, definitions, "INVARIANT Invariant");
 
     assertThat(ComparableOutcome.assertSameAsTlc(source, Engine.AUTO).verdict())
         .isEqualTo(ComparableOutcome.ERROR);

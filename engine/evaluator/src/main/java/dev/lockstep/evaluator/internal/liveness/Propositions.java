@@ -56,6 +56,9 @@ public final class Propositions {
    */
   final BitSet observed = new BitSet();
 
+  /** The pure state predicates that TLC evaluates in a state before it expands that state. */
+  final BitSet early = new BitSet();
+
   private final Map<List<?>, Integer> numbers = new HashMap<>();
 
   public List<StatePredicate> statePredicates() {
@@ -128,6 +131,18 @@ public final class Propositions {
    */
   public void describe(int number, boolean isEnabled, Term relation, Term unchanged) {
     fairActions.put(number, new FairAction(number, isEnabled, relation, unchanged));
+  }
+
+  /**
+   * Declares that TLC evaluates a state predicate when it generates a state, and not when it expands
+   * that state. This has no effect if the predicate is impure.
+   */
+  public void markEarly(int number) {
+    early.set(number, !isImpure(number));
+  }
+
+  public boolean isEarly(int number) {
+    return early.get(number);
   }
 
   /** Returns whether the value of a proposition can depend on the moment of its evaluation. */

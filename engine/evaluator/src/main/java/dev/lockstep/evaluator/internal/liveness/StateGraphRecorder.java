@@ -38,6 +38,13 @@ final class StateGraphRecorder implements SearchObserver {
    */
   private static final int DUPLICATE_WINDOW = 32;
 
+  /**
+   * The number of initial or expanded states for which the early predicates are evaluated at the
+   * same moment as in TLC. The moment only decides which of two faults of a model is found first, so
+   * a longer search does not pay for the additional evaluations.
+   */
+  private static final int EARLY_STATES = 1024;
+
   private final StateGraph graph;
   private final StepLabeler labeler;
   private final int variables;
@@ -54,6 +61,7 @@ final class StateGraphRecorder implements SearchObserver {
   /** The length of the batch without the edges of a state whose labelling was aborted. */
   private int completeLength;
 
+  private long initial;
   private long expanded;
   private long nextSampled = 1;
 
@@ -77,6 +85,9 @@ final class StateGraphRecorder implements SearchObserver {
 
   @Override
   public void initial(Value[] values, int offset, long fingerprint) {
+    if (initial++ < EARLY_STATES) {
+      labeler.evaluateEarly(values, offset);
+    }
     long key = hasView ? fingerprint ^ labeler.visibleHash(values, offset) : fingerprint;
     if (labeler.hasObservedPredicates()) {
       long[] observed = new long[graph.labelWords()];
@@ -89,6 +100,11 @@ final class StateGraphRecorder implements SearchObserver {
 
   @Override
   public void expanded(Value[] values, int offset, long fingerprint, Successors successors) {
+    if (expanded < EARLY_STATES) {
+      for (int i = 0; i < successors.size(); i++) {
+        labeler.evaluateEarly(successors.values(), successors.offset(i));
+      }
+    }
     reserve(1 + (1 + successors.size()) * edgeWords);
     int start = ++length;
     labeler.setState(values, offset, successors);

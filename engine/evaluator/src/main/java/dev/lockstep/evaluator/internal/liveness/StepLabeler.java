@@ -31,6 +31,7 @@ final class StepLabeler {
   private final BitSet visible;
   private final CompiledStatePredicate[] statePredicates;
   private final CompiledStatePredicate[] observedPredicates;
+  private final CompiledStatePredicate[] earlyPredicates;
   private final CompiledStepPredicate[] stepPredicates;
   private final long[] stateLabel;
 
@@ -67,6 +68,8 @@ final class StepLabeler {
     }
     this.statePredicates = ofSource.toArray(new CompiledStatePredicate[0]);
     this.observedPredicates = ofTarget.toArray(new CompiledStatePredicate[0]);
+    ofSource.removeIf(predicate -> !propositions.isEarly(predicate.number));
+    this.earlyPredicates = ofSource.toArray(new CompiledStatePredicate[0]);
     List<CompiledStepPredicate> ofStep = new ArrayList<>();
     Map<Term, CompiledFormula> subscripts = new HashMap<>();
     for (StepPredicate step : propositions.stepPredicates) {
@@ -111,6 +114,19 @@ final class StepLabeler {
       if (predicate.formula.holds()) {
         words[start + predicate.number / Long.SIZE] |= 1L << predicate.number;
       }
+    }
+  }
+
+  /**
+   * Evaluates the early predicates in a state, only to raise their errors. This overwrites the state
+   * that {@link #setState} has set.
+   */
+  void evaluateEarly(Value[] values, int offset) {
+    if (earlyPredicates.length > 0) {
+      evaluator.setState(values, offset);
+    }
+    for (CompiledStatePredicate predicate : earlyPredicates) {
+      predicate.formula.holds();
     }
   }
 

@@ -111,8 +111,8 @@ final class FormulaTranslator {
     return switch (kind(formula)) {
       case CONSTANT ->
           TlcLivenessFormula.isFalse(formula, tool) ? LtlFormula.FALSE : LtlFormula.TRUE;
-      case STATE -> LtlFormula.proposition(state(formula));
-      case ENABLED -> LtlFormula.proposition(enabled(formula));
+      case STATE -> LtlFormula.proposition(markIfEarly(state(formula)));
+      case ENABLED -> LtlFormula.proposition(markIfEarly(enabled(formula)));
       case ACTION -> LtlFormula.proposition(action(formula, Propositions.NONE));
       case NOT -> translate(body(formula)).not();
       case AND -> LtlFormula.and(translate(operands(formula, Kind.AND)));
@@ -157,6 +157,13 @@ final class FormulaTranslator {
     int taken = action(disjuncts.getLast(), enabled);
     return LtlFormula.or(
         List.of(LtlFormula.proposition(enabled).not(), LtlFormula.proposition(taken)));
+  }
+
+  private int markIfEarly(int proposition) {
+    if (place != Place.RECURRENCE) {
+      propositions.markEarly(proposition);
+    }
+    return proposition;
   }
 
   private int state(LiveExprNode leaf) {

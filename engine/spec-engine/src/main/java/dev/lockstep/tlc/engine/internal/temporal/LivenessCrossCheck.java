@@ -79,6 +79,18 @@ final class LivenessCrossCheck {
     }
   }
 
+  /** Evaluates the predicates that TLC evaluates in a state before it expands that state. */
+  void evaluateEarly(Value[] source) {
+    TLCState state = values.toTlc(source);
+    List<Origin> origins = translation.origins();
+    for (int i = 0; i < origins.size(); i++) {
+      if (translation.propositions().isEarly(i)) {
+        LiveExprNode predicate = origins.get(i).predicate();
+        attempt(source, Phase.STEP, () -> predicate.eval(tool, state, state));
+      }
+    }
+  }
+
   /**
    * Confirms that the loop of a run closes and is fair, and returns the property that the run
    * violates.

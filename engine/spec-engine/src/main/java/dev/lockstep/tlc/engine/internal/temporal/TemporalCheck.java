@@ -180,6 +180,7 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
       case SearchOutcome.Failed failed -> {
         if (!failed.cause().isUnsupported()) {
           searchFiniteRuns();
+          requireNoEarlierError(failed.run());
         }
       }
       case SearchOutcome.Cancelled ignored -> searchAfterCancellation();
@@ -194,6 +195,20 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
           });
     }
     return finding.map(this::confirm);
+  }
+
+  /**
+   * Leaves the model to TLC if a temporal property has no value in the state whose expansion has
+   * failed. TLC meets that error first.
+   */
+  private void requireNoEarlierError(List<Value[]> run) {
+    if (finding.isEmpty() && !run.isEmpty()) {
+      withTlc(
+          () -> {
+            confirmation.evaluateEarly(run.getLast());
+            return true;
+          });
+    }
   }
 
   private void searchAfterCancellation() {
