@@ -43,13 +43,11 @@ public final class BlockCodec {
   private byte[] bytes = new byte[INITIAL_CAPACITY];
   private int position;
 
-  /** The number of values in the current block that have been given an index. */
+  /** The hashes of the values in the current block that have been written. */
+  private final HashIndex written = new HashIndex(INITIAL_CAPACITY);
+
+  /** The number of values in the current block that have been read. */
   private int count;
-
-  /** A linear-probing table that maps the hash of a value to its index plus 1. Used for writing. */
-  private long[] hashes = new long[INITIAL_CAPACITY];
-
-  private int[] indexes = new int[INITIAL_CAPACITY];
 
   /** The values that have been read so far, by index. Used for reading. */
   private Value[] known = new Value[INITIAL_CAPACITY];
@@ -62,8 +60,7 @@ public final class BlockCodec {
   /** Returns the bytes of a block, which are valid until the next use of this codec. */
   public ByteBuffer encode(StateBlock block) {
     position = HEADER_BYTES + (1 + block.size()) * Long.BYTES;
-    count = 0;
-    Arrays.fill(indexes, 0);
+    written.clear();
     reserve(position);
     Value[] values = block.values();
     for (int i = block.from() * variables; i < block.to() * variables; i++) {
@@ -78,12 +75,12 @@ public final class BlockCodec {
   }
 
   private void writeValue(Value value) {
-    int index = indexes[slotOf(value.hash())];
-    if (index != 0) {
-      writeNumber(2L * (index - 1));
+    int index = written.indexOf(value.hash());
+    if (index != HashIndex.ABSENT) {
+      writeNumber(2L * index);
     } else {
       writeContent(value);
-      remember(value.hash());
+      written.add(value.hash());
     }
   }
 
@@ -107,36 +104,6 @@ public final class BlockCodec {
         writeValue(value.domain());
       }
     }
-  }
-
-  private int slotOf(long hash) {
-    int mask = hashes.length - 1;
-    int slot = (int) hash & mask;
-    while (indexes[slot] != 0 && hashes[slot] != hash) {
-      slot = (slot + 1) & mask;
-    }
-    return slot;
-  }
-
-  private void remember(long hash) {
-    put(hash, ++count);
-    if (2 * count > hashes.length) {
-      long[] oldHashes = hashes;
-      int[] oldIndexes = indexes;
-      hashes = new long[2 * oldHashes.length];
-      indexes = new int[hashes.length];
-      for (int i = 0; i < oldHashes.length; i++) {
-        if (oldIndexes[i] != 0) {
-          put(oldHashes[i], oldIndexes[i]);
-        }
-      }
-    }
-  }
-
-  private void put(long hash, int index) {
-    int slot = slotOf(hash);
-    hashes[slot] = hash;
-    indexes[slot] = index;
   }
 
   /**

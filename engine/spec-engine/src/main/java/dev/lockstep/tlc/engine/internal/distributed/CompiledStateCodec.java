@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.evaluator.internal.store.HashIndex;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
@@ -23,13 +24,11 @@ final class CompiledStateCodec extends StateCodec<Value[]> {
   private final int variables;
   private final ValueConverter values;
 
-  /** The number of parts of the current message that have been given an index. */
+  /** The hashes of the parts of the current message that have been written. */
+  private HashIndex written = new HashIndex(MIN_CAPACITY);
+
+  /** The number of parts of the current message that have been read. */
   private int count;
-
-  /** A linear-probing table that maps the hash of a written part to its index plus 1. */
-  private long[] hashes = new long[0];
-
-  private int[] indexes = new int[0];
 
   /** The parts that have been read, by index. Keys are represented by their set. */
   private Value[] known = new Value[0];
@@ -41,9 +40,7 @@ final class CompiledStateCodec extends StateCodec<Value[]> {
 
   @Override
   void writeStates(List<Value[]> states) {
-    count = 0;
-    hashes = new long[Math.max(MIN_CAPACITY, 4 * Integer.highestOneBit(states.size()))];
-    indexes = new int[hashes.length];
+    written = new HashIndex(Math.max(MIN_CAPACITY, 4 * Integer.highestOneBit(states.size())));
     for (Value[] state : states) {
       writeValues(state);
     }
@@ -57,7 +54,7 @@ final class CompiledStateCodec extends StateCodec<Value[]> {
         writeHead(BOOLEAN, item.asBoolean() ? 1 : 0);
       } else if (!writeIfKnown(item.hash())) {
         writeContent(item);
-        remember(item.hash());
+        written.add(item.hash());
       }
     }
   }
@@ -81,48 +78,18 @@ final class CompiledStateCodec extends StateCodec<Value[]> {
       if (!writeIfKnown(keys)) {
         writeHead(KEYS, items.length);
         writeValues(value.domain().items());
-        remember(keys);
+        written.add(keys);
       }
       writeValues(items);
     }
   }
 
   private boolean writeIfKnown(long hash) {
-    int index = indexes[slotOf(hash)];
-    if (index != 0) {
-      writeHead(KNOWN, index - 1);
+    int index = written.indexOf(hash);
+    if (index != HashIndex.ABSENT) {
+      writeHead(KNOWN, index);
     }
-    return index != 0;
-  }
-
-  private int slotOf(long hash) {
-    int mask = hashes.length - 1;
-    int slot = (int) hash & mask;
-    while (indexes[slot] != 0 && hashes[slot] != hash) {
-      slot = (slot + 1) & mask;
-    }
-    return slot;
-  }
-
-  private void remember(long hash) {
-    put(hash, ++count);
-    if (2 * count > hashes.length) {
-      long[] oldHashes = hashes;
-      int[] oldIndexes = indexes;
-      hashes = new long[2 * oldHashes.length];
-      indexes = new int[hashes.length];
-      for (int i = 0; i < oldHashes.length; i++) {
-        if (oldIndexes[i] != 0) {
-          put(oldHashes[i], oldIndexes[i]);
-        }
-      }
-    }
-  }
-
-  private void put(long hash, int index) {
-    int slot = slotOf(hash);
-    hashes[slot] = hash;
-    indexes[slot] = index;
+    return index != HashIndex.ABSENT;
   }
 
   @Override
