@@ -56,10 +56,10 @@ final class Remappings {
 
   private static final Map<String, String> MESSAGE_FORMATS =
       Map.of(
-          "java/text/SimpleDateFormat", BRIDGE_PACKAGE + "MessageFormats$Times",
-          "Ljava/text/SimpleDateFormat;", "L" + BRIDGE_PACKAGE + "MessageFormats$Times;",
-          "java/text/DecimalFormat", BRIDGE_PACKAGE + "MessageFormats$Numbers",
-          "Ljava/text/DecimalFormat;", "L" + BRIDGE_PACKAGE + "MessageFormats$Numbers;");
+          "java/text/SimpleDateFormat", BRIDGE_PACKAGE + "internal/MessageFormats$Times",
+          "Ljava/text/SimpleDateFormat;", "L" + BRIDGE_PACKAGE + "internal/MessageFormats$Times;",
+          "java/text/DecimalFormat", BRIDGE_PACKAGE + "internal/MessageFormats$Numbers",
+          "Ljava/text/DecimalFormat;", "L" + BRIDGE_PACKAGE + "internal/MessageFormats$Numbers;");
 
   private static final Map<String, Map<String, String>> BY_CLASS =
       Map.ofEntries(

@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.engine;
+package dev.lockstep.tlc.engine.internal;
 
 import java.text.DecimalFormat;
 import java.time.LocalDateTime;

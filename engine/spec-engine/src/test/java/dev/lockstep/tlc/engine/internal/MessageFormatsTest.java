@@ -1,4 +1,4 @@
-package dev.lockstep.tlc.engine;
+package dev.lockstep.tlc.engine.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
