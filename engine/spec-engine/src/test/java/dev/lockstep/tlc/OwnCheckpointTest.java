@@ -110,9 +110,11 @@ class OwnCheckpointTest {
       delimiter = '|',
       textBlock =
           """
-          Limit == JsonDeserialize(File).limit | Limit                       | 0
-          Limit == JsonDeserialize(File).limit | Other                       | Limit
-          Unused == 0                          | JsonDeserialize(File).limit | 0
+          Limit == JsonDeserialize(File).limit | Limit                       | = 0
+          Limit == JsonDeserialize(File).limit | Other                       | <- Limit
+          Limit == JsonDeserialize(File).limit | Default                     | = 0 Default <- Limit
+          Limit == JsonDeserialize(File).limit | Default                     | = 0 Default <- [Limited] Limit
+          Unused == 0                          | JsonDeserialize(File).limit | = 0
           """)
   void a_checkpoint_resumes_only_with_the_same_input_file(
       String definition, String limit, String other) throws Exception {
@@ -127,12 +129,13 @@ class OwnCheckpointTest {
             VARIABLE x
             Init == x = 0
             Next == x' = (x + 1) %% 5000
+            Default == 0
             %s
             Inv == x # %s
             """
                 .formatted(definition, limit),
-            "INIT Init NEXT Next INVARIANT Inv CONSTANTS File = \"%s\" Other %s %s"
-                .formatted(input, other.equals("0") ? "=" : "<-", other));
+            "INIT Init NEXT Next INVARIANT Inv CONSTANTS File = \"%s\" Other %s"
+                .formatted(input, other));
     Path folder = createCheckpoint(source);
 
     Files.writeString(input, "{\"limit\": 1}");

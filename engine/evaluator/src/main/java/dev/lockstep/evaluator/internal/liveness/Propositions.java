@@ -134,8 +134,8 @@ public final class Propositions {
   }
 
   /**
-   * Declares that TLC evaluates a state predicate when it generates a state, and not when it expands
-   * that state. This has no effect if the predicate is impure.
+   * Declares that TLC evaluates a state predicate when it generates a state, and not when it
+   * expands that state. This has no effect if the predicate is impure.
    */
   public void markEarly(int number) {
     early.set(number, !isImpure(number));

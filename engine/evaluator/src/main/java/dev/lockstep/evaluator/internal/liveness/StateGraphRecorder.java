@@ -40,8 +40,8 @@ final class StateGraphRecorder implements SearchObserver {
 
   /**
    * The number of initial or expanded states for which the early predicates are evaluated at the
-   * same moment as in TLC. The moment only decides which of two faults of a model is found first, so
-   * a longer search does not pay for the additional evaluations.
+   * same moment as in TLC. The moment only decides which of two faults of a model is found first,
+   * so a longer search does not pay for the additional evaluations.
    */
   private static final int EARLY_STATES = 1024;
 

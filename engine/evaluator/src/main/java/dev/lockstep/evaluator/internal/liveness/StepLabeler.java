@@ -118,8 +118,8 @@ final class StepLabeler {
   }
 
   /**
-   * Evaluates the early predicates in a state, only to raise their errors. This overwrites the state
-   * that {@link #setState} has set.
+   * Evaluates the early predicates in a state, only to raise their errors. This overwrites the
+   * state that {@link #setState} has set.
    */
   void evaluateEarly(Value[] values, int offset) {
     if (earlyPredicates.length > 0) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -105,14 +106,14 @@ public final class ExternalInputs {
     } else if (name.matches(READERS) || name.matches(WRITERS)) {
       addTexts(site, name.matches(READERS) ? readFiles : writtenFiles);
     } else if (!(found instanceof Value value) || isEnvironment(definition)) {
-      walk.add(definition.getBody());
-    } else if (constants.add(operator) && isComputedFromInput(definition)) {
+      addBodies(operator, definition, walk);
+    } else if (constants.add(operator) && isComputedFromInput(operator, definition)) {
       TlcValues.Materialized listed = TlcValues.tryMaterialize(value);
       String text = listed.isComplete() ? describe(listed.value()) : null;
       if (text != null) {
         inputs.add(operator.getName() + " = " + text);
       } else {
-        walk.add(definition.getBody());
+        addBodies(operator, definition, walk);
       }
     }
   }
@@ -138,24 +139,47 @@ public final class ExternalInputs {
     return operator instanceof OpDefNode definition ? definition : null;
   }
 
+  /**
+   * Adds the body of a definition to a walk, and the bodies of the definitions that replace its
+   * name in any module. Once TLC has evaluated a name, its value does not tell which of them
+   * applies.
+   */
+  private void addBodies(SymbolNode operator, OpDefNode definition, ReachabilityWalk target) {
+    target.add(definition.getBody());
+    String name = operator.getName().toString();
+    Map<?, ?> byModule = tool.getModelConfig().getModOverrides();
+    List<Object> tables = new ArrayList<>(byModule.values());
+    tables.add(tool.getModelConfig().getOverrides());
+    for (Object table : tables) {
+      Object replacement = ((Map<?, ?>) table).get(name.substring(name.lastIndexOf('!') + 1));
+      OpDefNode found =
+          replacement instanceof String other
+              ? tool.getSpecProcessor().getRootModule().getOpDef(other)
+              : null;
+      if (found != null) {
+        target.add(found.getBody());
+      }
+    }
+  }
+
   private static boolean isEnvironment(OpDefNode definition) {
     return definition.getBody() instanceof OpApplNode body
         && SideEffects.nameInTlc(body.getOperator()).equals(ENVIRONMENT);
   }
 
-  private boolean isComputedFromInput(OpDefNode constant) {
+  private boolean isComputedFromInput(SymbolNode name, OpDefNode constant) {
     Set<String> names = new HashSet<>();
     ReachabilityWalk parts = new ReachabilityWalk();
-    parts.add(constant.getBody());
+    addBodies(name, constant, parts);
     parts.run(
         (operator, site) -> {
           OpDefNode definition = definitionOf(operator);
           if (definition != null) {
             names.add(SideEffects.nameInTlc(definition));
-            parts.add(definition.getBody());
+            addBodies(operator, definition, parts);
           }
         });
-    return names.stream().anyMatch(name -> name.matches(SOURCES));
+    return names.stream().anyMatch(used -> used.matches(SOURCES));
   }
 
   /** Adds the arguments of a call that are constant strings, one of which names the file. */

@@ -25,7 +25,8 @@ public final class LoopUnderView {
 
   /**
    * Returns the result that replaces a counterexample, or empty if the counterexample is valid. The
-   * engines may find different loops, so a doubtful loop leads to a bounded search without the view.
+   * engines may find different loops, so a doubtful loop leads to a bounded search without the
+   * view.
    *
    * @param loop the index of the state that follows the last state
    */

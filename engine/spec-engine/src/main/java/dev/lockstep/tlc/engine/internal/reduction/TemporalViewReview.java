@@ -16,9 +16,9 @@ import tlc2.util.IdThread;
 
 /**
  * Decides whether temporal properties hold after a search under a VIEW has found no violation, or
- * only a doubtful loop. If there is a reason to doubt the view, a bounded search without it follows.
- * If that search is incomplete, the check is inconclusive. An empty result means that the model
- * holds.
+ * only a doubtful loop. If there is a reason to doubt the view, a bounded search without it
+ * follows. If that search is incomplete, the check is inconclusive. An empty result means that the
+ * model holds.
  */
 final class TemporalViewReview {
 
