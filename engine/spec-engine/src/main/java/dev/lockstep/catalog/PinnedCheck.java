@@ -82,20 +82,37 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
                     options.withBudget(time.minusSeconds(Math.min(spentSeconds, time.toSeconds()))))
             .orElse(options);
     return new EngineResult(
-        searchOnce(source, model, rest, search, Engine.TLC).search(),
+        searchOnce(source, model, rest, fromStart(search), Engine.TLC).search(),
         Engine.TLC,
         Optional.of(reason));
   }
 
+  /** Returns the same search, except that it does not resume from a checkpoint. */
+  private static Search fromStart(Search search) {
+    return search instanceof Search.Exhaustive exhaustive
+        ? new Search.Exhaustive(
+            exhaustive.coverage(),
+            exhaustive
+                .checkpoints()
+                .map(
+                    plan ->
+                        new Search.Checkpoints(
+                            plan.directory(), plan.every(), /* recover= */ false, plan.notes())))
+        : search;
+  }
+
   /**
    * Runs one search. The pinned counts of a violated temporal property are those of the complete
-   * state graph, so a model that is expected to be violated gets no early liveness check.
+   * state graph, so a model that is expected to be violated gets no early liveness check. Its
+   * checkpoint is deleted immediately, because a second search may need the directory.
    */
   private static EngineResult searchOnce(
       SpecSource source, Model model, Options options, Search search, Engine engine)
       throws SpecException, InterruptedException {
     CheckSettings settings = CheckSettings.current();
-    return (model.verdict() == Verdict.VIOLATED ? settings.with(Flag.LIVENESS_AT_END) : settings)
+    return (model.verdict() == Verdict.VIOLATED
+            ? settings.with(Flag.LIVENESS_AT_END).withCleanup(Runnable::run)
+            : settings)
         .<EngineResult, SpecException, InterruptedException>during(
             () -> ModelChecker.search(source, options, search, engine));
   }

@@ -159,6 +159,12 @@ public final class CheckCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // set when a verb runs
   private CheckXml verdicts;
 
+  /**
+   * The tasks that delete checkpoints. They wait until the verdict has been printed, so that a kill
+   * or a failure of the output cannot lose both the verdict and the checkpoint.
+   */
+  private final List<Runnable> cleanups = new CopyOnWriteArrayList<>();
+
   @Override
   public Integer call() throws Exception {
     requireJobCount("--workers", workers.orElse(1));
@@ -210,11 +216,12 @@ public final class CheckCommand implements Callable<Integer> {
       throw e;
     }
     writeXml();
+    output.afterResult(() -> cleanups.forEach(Runnable::run));
     return code;
   }
 
   private CheckSettings settings() {
-    CheckSettings settings = CheckSettings.DEFAULT;
+    CheckSettings settings = CheckSettings.DEFAULT.withCleanup(cleanups::add);
     if (protocol.isEmpty()) {
       settings = symmetry.addTo(settings, output);
     }

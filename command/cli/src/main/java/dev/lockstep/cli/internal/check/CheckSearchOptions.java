@@ -263,7 +263,10 @@ final class CheckSearchOptions {
   }
 
   private void printWorkerCommand(InetSocketAddress address, CommandOutput output) {
-    String command = "lockstep worker " + ServerAddress.forWorkers(address);
+    String command =
+        "lockstep worker "
+            + ServerAddress.forWorkers(address)
+            + secret.file.map(file -> " --secret-file " + file).orElse("");
     fingerprintSets.ifPresent(
         sets ->
             output.progressNote(

@@ -94,6 +94,7 @@ public final class CommandOutput {
   private @Nullable ObjectNode pendingDocument;
   private @Nullable Supplier<ObjectNode> soFar;
   private boolean finished;
+  private Runnable afterResult = () -> {};
   private final PhaseTracker phases = new PhaseTracker(this);
 
   /**
@@ -349,6 +350,11 @@ public final class CommandOutput {
     }
   }
 
+  /** Sets a task that runs once the whole result has been written to standard output. */
+  public synchronized void afterResult(Runnable task) {
+    afterResult = task;
+  }
+
   /** Discards the document, to free memory after an {@code OutOfMemoryError}. */
   public synchronized void discardDocument() {
     pendingDocument = null;
@@ -379,6 +385,9 @@ public final class CommandOutput {
     }
     finished = true;
     out().flush();
+    if (!out().checkError()) {
+      afterResult.run();
+    }
     saveFailures.forEach(failure -> note(verb.qualifiedName() + ": " + failure.text()));
     return saveFailures.isEmpty() || code != ExitCode.OK ? code : ExitCode.BAD_INPUT;
   }

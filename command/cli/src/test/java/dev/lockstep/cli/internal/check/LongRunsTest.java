@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +188,23 @@ class LongRunsTest {
         .isInstanceOfSatisfying(
             Search.Distributed.class,
             search -> assertThat(search.address().getAddress().isLoopbackAddress()).isTrue());
+  }
+
+  @Test
+  @Tag("ci")
+  void the_suggested_worker_command_names_the_secret_file() throws IOException {
+    Path secret = Files.writeString(directory.resolve("secret.txt"), "sesame");
+
+    CommandRun run =
+        check(
+            "",
+            "--distributed",
+            "--listen=127.0.0.1:0",
+            "--fingerprint-sets=1",
+            "--secret-file=" + secret,
+            "--budget-seconds=1");
+
+    assertThat(run.err()).contains(" --secret-file " + secret + "`");
   }
 
   @Test

@@ -26,6 +26,9 @@ public final class SearchSnapshot implements AutoCloseable {
   static final String ATOMS_FILE = "atoms.chkpt";
   static final int BUFFER_BYTES = 1 << 16;
 
+  /** The files that {@link #write} creates. A running search does not read them. */
+  public static final List<String> FILES = List.of(SEARCH_FILE, ATOMS_FILE);
+
   private final SearchCursor cursor;
   private final Map<String, Long> logLengths;
   private final AtomTable atoms;

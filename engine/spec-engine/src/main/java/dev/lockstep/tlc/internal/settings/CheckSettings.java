@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +24,8 @@ import java.util.function.Consumer;
  * @param maxSetSize the size of the largest set that TLC enumerates, if it is not TLC's default
  * @param symmetryListener is told of a symmetry that the configuration does not declare. Without a
  *     listener, a check looks for one only if it has {@link Flag#USE_SYMMETRY}
+ * @param cleanup receives the task that deletes the checkpoint of a check with a verdict, so that
+ *     the caller can report the verdict first. By default, the task runs immediately
  */
 public record CheckSettings(
     Set<Flag> flags,
@@ -31,7 +34,8 @@ public record CheckSettings(
     Optional<GraphDump> dump,
     CheckListener listener,
     OptionalInt maxSetSize,
-    Optional<Consumer<SymmetryReport>> symmetryListener) {
+    Optional<Consumer<SymmetryReport>> symmetryListener,
+    Executor cleanup) {
 
   /** The settings of a check that was started through the Java API. */
   public static final CheckSettings DEFAULT =
@@ -124,7 +128,7 @@ public record CheckSettings(
       Optional<GraphDump> dump,
       CheckListener listener,
       OptionalInt maxSetSize) {
-    this(flags, seed, postconditions, dump, listener, maxSetSize, Optional.empty());
+    this(flags, seed, postconditions, dump, listener, maxSetSize, Optional.empty(), Runnable::run);
   }
 
   /** Creates settings with TLC's default limit on the size of sets. */
@@ -153,13 +157,19 @@ public record CheckSettings(
     Set<Flag> more = EnumSet.of(flag);
     more.addAll(flags);
     return new CheckSettings(
-        more, seed, postconditions, dump, listener, maxSetSize, symmetryListener);
+        more, seed, postconditions, dump, listener, maxSetSize, symmetryListener, cleanup);
   }
 
   /** Returns these settings with a listener for symmetries. */
   public CheckSettings withSymmetryListener(Consumer<SymmetryReport> receiver) {
     return new CheckSettings(
-        flags, seed, postconditions, dump, listener, maxSetSize, Optional.of(receiver));
+        flags, seed, postconditions, dump, listener, maxSetSize, Optional.of(receiver), cleanup);
+  }
+
+  /** Returns these settings with another {@link #cleanup}. */
+  public CheckSettings withCleanup(Executor executor) {
+    return new CheckSettings(
+        flags, seed, postconditions, dump, listener, maxSetSize, symmetryListener, executor);
   }
 
   /**

@@ -81,6 +81,20 @@ public final class EvaluationFailure {
   private static final Pattern FINGERPRINT =
       Pattern.compile("(?s)TLC was unable to fingerprint\\..*?Reason:");
 
+  /**
+   * Matches a failure of the files that hold TLC's queue, trace and fingerprints. TLC reports the
+   * failure of an operator that uses a file in other words.
+   */
+  private static final Pattern FILES =
+      Pattern.compile(
+          "(?:The exception was a (?:java\\.lang\\.RuntimeException\\s*: )?"
+              + "java\\.io\\.(?:IO|FileNotFound)Exception"
+              + "|\\(StatePool(?:Reader|Writer)\\.run\\)"
+              + "|error (?:reading|writing) the queue of unexplored states)\\s*:\\s*(.+)");
+
+  /** The start of the reason for an inconclusive verdict if TLC cannot use its own files. */
+  public static final String FILE_FAILURE_PREFIX = "TLC cannot use its files: ";
+
   /** The message for a stack overflow. */
   public static final String STACK_OVERFLOW_MESSAGE =
       "a definition recurses without end, or too deeply for Java's stack: enlarge the stack with"
@@ -131,6 +145,18 @@ public final class EvaluationFailure {
   /** Returns whether the error is that memory ran out, which is not an error in the spec. */
   public static boolean isOutOfMemory(List<String> errors) {
     return assertionMessage(errors).isEmpty() && errors.stream().anyMatch(MEMORY.asPredicate());
+  }
+
+  /**
+   * Returns the reason for an inconclusive verdict if TLC cannot use its own files, for example
+   * because the disk is full.
+   */
+  public static Optional<String> fileFailure(List<String> errors) {
+    return errors.stream()
+        .filter(error -> assertionMessage(List.of(error)).isEmpty())
+        .flatMap(error -> FILES.matcher(error).results())
+        .findFirst()
+        .map(found -> FILE_FAILURE_PREFIX + found.group(1));
   }
 
   /**

@@ -151,11 +151,11 @@ public abstract class DistributedCheck implements ModelChecker.Run {
         return fingerprintSetUnavailable();
       }
       if (finding.getCause() instanceof UncheckedIOException e) {
-        return inconclusive("TLC cannot use its files: " + e.getMessage());
+        return inconclusive(EvaluationFailure.FILE_FAILURE_PREFIX + e.getMessage());
       }
       return result(finding, List.of());
     } catch (IOException e) {
-      return inconclusive("TLC cannot use its files: " + e);
+      return inconclusive(EvaluationFailure.FILE_FAILURE_PREFIX + e.getMessage());
     } catch (InterruptedException e) {
       return inconclusive("it was ended early");
     } catch (OutOfMemoryError e) {

@@ -56,6 +56,7 @@ final class CheckpointFolder implements AutoCloseable {
   }
 
   private static final String WORKING_DIRECTORY = "run";
+  private static final String NEXT_CHECKPOINT = "next";
   private static final String LOCK = "lockstep.lock";
   private static final String CHECKPOINT_PREFIX = "checkpoint-";
   private static final String MANIFEST = "manifest";
@@ -206,7 +207,7 @@ final class CheckpointFolder implements AutoCloseable {
    *     this call. The other files must not change
    */
   void commit(Map<String, String> metadata, Map<String, Long> lengths) throws IOException {
-    Path next = folder.resolve("next");
+    Path next = folder.resolve(NEXT_CHECKPOINT);
     delete(next);
     Files.createDirectory(next);
     SortedMap<String, String> manifest = new TreeMap<>(metadata);
@@ -235,6 +236,11 @@ final class CheckpointFolder implements AutoCloseable {
     stepDone();
     fsyncDirectory(folder);
     deleteBefore(number);
+  }
+
+  /** Deletes the links of a {@link #commit} that has failed. */
+  void discardUnfinished() throws IOException {
+    delete(folder.resolve(NEXT_CHECKPOINT));
   }
 
   private PrefixChecksum checksumOf(String name) {
@@ -300,7 +306,7 @@ final class CheckpointFolder implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (lock) {
-      for (String name : List.of("next", "old", WORKING_DIRECTORY)) {
+      for (String name : List.of(NEXT_CHECKPOINT, "old", WORKING_DIRECTORY)) {
         delete(folder.resolve(name));
       }
     }

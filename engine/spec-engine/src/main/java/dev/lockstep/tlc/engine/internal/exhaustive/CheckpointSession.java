@@ -18,6 +18,8 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +68,7 @@ final class CheckpointSession {
   private final CheckpointFolder folder;
   private final SortedMap<String, String> digests;
   private final boolean isOptional = CheckSettings.current().has(Flag.OPTIONAL_CHECKPOINTS);
+  private final Executor cleanup = CheckSettings.current().cleanup();
 
   /** The format and the metadata of the checkpoint from which the check resumes, if any. */
   private @Nullable Format storedFormat;
@@ -177,8 +181,18 @@ final class CheckpointSession {
     String reason =
         cause instanceof UnusableFolderException
             ? cause.getMessage()
-            : "cannot be used for checkpoints: " + cause;
+            : "cannot be used for checkpoints: " + describe(cause);
     return new SpecException(plan.directory().toString(), 0, 0, "this path " + reason, cause);
+  }
+
+  private static String describe(Throwable failure) {
+    return switch (failure) {
+      case OutOfMemoryError ignored -> "memory ran out";
+      case AccessDeniedException denied -> "no permission to use " + denied.getFile();
+      // The message of these exceptions is only the name of the file.
+      case FileSystemException other when other.getReason() == null -> other.toString();
+      default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    };
   }
 
   /** Releases the directory, and returns the exception that reports why it cannot be used. */
@@ -323,6 +337,25 @@ final class CheckpointSession {
   }
 
   /**
+   * Reports that a checkpoint could not be written, and frees the disk space that it has taken,
+   * which the search may need.
+   *
+   * @param files the files in the {@link #directory} that were written only for that checkpoint
+   */
+  void abandon(Throwable cause, List<String> files) {
+    try {
+      folder.discardUnfinished();
+      folder.discard(files);
+    } catch (IOException e) {
+      noteUndeleted(e);
+    }
+    note(
+        "no new checkpoint could be written: %s; %s",
+        describe(cause),
+        hasCheckpoint() ? "the previous one is kept" : "the check cannot be resumed yet");
+  }
+
+  /**
    * Releases the checkpoint directory. Further calls do nothing.
    *
    * @param decided whether the check has a verdict, in which case its checkpoint is deleted
@@ -333,10 +366,14 @@ final class CheckpointSession {
     }
     isClosed = true;
     try {
-      try (folder) {
+      try {
+        folder.close();
+      } finally {
         if (decided) {
           saved = OptionalLong.empty();
-          folder.deleteCheckpoints();
+          if (folder.hasCheckpoint()) {
+            cleanup.execute(this::deleteCheckpoints);
+          }
         }
       }
       if (isOptional && !hasCheckpoint()) {
@@ -344,8 +381,21 @@ final class CheckpointSession {
         folder.deleteEmptyFolder();
       }
     } catch (IOException e) {
-      note("not all files could be deleted: %s", e);
+      noteUndeleted(e);
     }
+  }
+
+  /** Locks the directory again, which {@link #close} has released, and deletes its checkpoints. */
+  private void deleteCheckpoints() {
+    try (CheckpointFolder reopened = CheckpointFolder.open(plan.directory(), /* recover= */ true)) {
+      reopened.deleteCheckpoints();
+    } catch (IOException e) {
+      noteUndeleted(e);
+    }
+  }
+
+  private void noteUndeleted(IOException cause) {
+    note("not all files could be deleted: %s", describe(cause));
   }
 
   Kept statistics() {

@@ -214,7 +214,7 @@ final class Checkpointer {
         write(checker, liveness);
       }
     } catch (IOException e) {
-      session.note("no new checkpoint could be written: %s", e);
+      session.abandon(e, List.of(GRAPHS_FILE));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

@@ -81,7 +81,7 @@ final class CompiledCheck implements ModelChecker.Run {
   private volatile boolean cancelled;
   private @Nullable Thread thread;
   private Optional<CompiledCheckpointer> checkpointer = Optional.empty();
-  private boolean isExhausted;
+  private Optional<SearchOutcome.Resource> exhaustedResource = Optional.empty();
 
   CompiledCheck(
       LoadedSpec spec,
@@ -119,9 +119,9 @@ final class CompiledCheck implements ModelChecker.Run {
     checkpointer = Optional.of(writer);
   }
 
-  /** Returns whether the search has run out of memory or disk. */
-  boolean isExhausted() {
-    return isExhausted;
+  /** Returns the resource that the search has run out of, if any. */
+  Optional<SearchOutcome.Resource> exhaustedResource() {
+    return exhaustedResource;
   }
 
   @Override
@@ -306,7 +306,7 @@ final class CompiledCheck implements ModelChecker.Run {
           "one state takes too long, and TLC may need only a part of that work");
     }
     if (outcome instanceof SearchOutcome.Exhausted exhausted) {
-      isExhausted = true;
+      exhaustedResource = Optional.of(exhausted.resource());
       throw EvaluationException.error(
           exhausted.resource() == SearchOutcome.Resource.MEMORY
               ? "memory ran out"

@@ -342,7 +342,7 @@ final class CompiledCheckpointer implements SearchCheckpoints {
           snapshot.progress().distinct(),
           snapshot.progress().queued());
     } catch (IOException | OutOfMemoryError e) {
-      session.note("no new checkpoint could be written: %s", e);
+      session.abandon(e, SearchSnapshot.FILES);
     } finally {
       synchronized (this) {
         lastCheckpointNanos = System.nanoTime();

@@ -225,6 +225,9 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       return failed(recorder.errors(), e);
     } catch (SpecException e) {
       throw e;
+    } catch (IOException e) {
+      return resultWithoutViolation()
+          .inconclusive(EvaluationFailure.FILE_FAILURE_PREFIX + e.getMessage());
     } catch (Exception e) {
       return failed(List.of(String.valueOf(e.getMessage())), e);
     }
@@ -405,7 +408,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       return resultWithoutViolation().inconclusive("memory ran out");
     }
     if (cancelled) {
-      return resultWithoutViolation().inconclusive("it was ended early");
+      // A thread of TLC's queue cancels the check if it cannot use its file.
+      return resultWithoutViolation()
+          .inconclusive(
+              EvaluationFailure.fileFailure(recorder.errors()).orElse("it was ended early"));
     }
     if (code != EC.NO_ERROR || !recorder.succeeded()) {
       return failed(recorder.errors(), null);
@@ -470,11 +476,15 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
 
   /**
    * Returns the violation for a false {@code Assert}. Any other evaluation error has no verdict and
-   * is thrown, except that running out of memory is inconclusive.
+   * is thrown, except that a lack of memory or disk space is inconclusive.
    */
   private Result failed(List<String> errors, @Nullable Throwable cause) throws SpecException {
     if (EvaluationFailure.isOutOfMemory(errors)) {
       return resultWithoutViolation().inconclusive("memory ran out");
+    }
+    Optional<String> fileFailure = EvaluationFailure.fileFailure(errors);
+    if (fileFailure.isPresent()) {
+      return resultWithoutViolation().inconclusive(fileFailure.get());
     }
     searchRun.keep(recorder.states(), OptionalInt.empty());
     return counterexamples.assertionViolationOrThrow(

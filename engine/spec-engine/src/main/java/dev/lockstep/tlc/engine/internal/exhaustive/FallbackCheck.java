@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.evaluator.internal.search.SearchOutcome.Resource;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
@@ -76,12 +77,12 @@ public final class FallbackCheck implements ModelChecker.Run {
     Printed whileLoading = printed.mark();
     EffectGate effects = EffectGate.install(tlc.spec().tool(), () -> !printed.isRecording());
     String reason;
-    boolean isExhausted = false;
+    Optional<Resource> exhausted = Optional.empty();
     try {
       return compiled.check();
     } catch (EvaluationException e) {
       reason = (e.isUnsupported() ? "only TLC supports this: " : "") + e.getMessage();
-      isExhausted = compiled.isExhausted();
+      exhausted = compiled.exhaustedResource();
     } catch (StackOverflowError e) {
       reason = "the stack overflowed";
     } catch (OutOfMemoryError e) {
@@ -89,7 +90,7 @@ public final class FallbackCheck implements ModelChecker.Run {
           mayFallBack
               ? "memory ran out"
               : "memory ran out (LOCKSTEP_JAVA_OPTS=-Xmx… gives Java more)";
-      isExhausted = true;
+      exhausted = Optional.of(Resource.MEMORY);
     } catch (RuntimeException e) {
       if (!mayFallBack || e instanceof EngineErrors.Disagreement) {
         throw e;
@@ -101,9 +102,7 @@ public final class FallbackCheck implements ModelChecker.Run {
     if (cancelled) {
       return StepChecker.noViolation(progress()).inconclusive("it was ended early");
     }
-    if (isExhausted
-        && session.filter(own -> own.hasCheckpoint() && !own.isOptional()).isPresent()) {
-      // TLC would discard the work so far, which the user can resume with more memory or disk.
+    if (exhausted.filter(this::endsCheck).isPresent()) {
       return StepChecker.noViolation(progress()).inconclusive(reason);
     }
     if (!mayFallBack) {
@@ -117,6 +116,17 @@ public final class FallbackCheck implements ModelChecker.Run {
     }
     fallback = reason;
     return tlc.check();
+  }
+
+  /**
+   * Returns whether a check with checkpoints ends without a fallback when it runs out of a
+   * resource. TLC would write to the same disk. It would also discard a checkpoint, from which the
+   * user can resume with more memory.
+   */
+  private boolean endsCheck(Resource exhausted) {
+    return session
+        .filter(own -> !own.isOptional() && (exhausted == Resource.DISK || own.hasCheckpoint()))
+        .isPresent();
   }
 
   private ModelChecker.Run current() {
