@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.mutation.MutatedModule;
@@ -21,6 +22,7 @@ import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.term.Definition;
@@ -45,6 +47,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -68,6 +71,9 @@ final class WrongSpecsTest {
 
   private static final Duration INFERENCE_BUDGET =
       Duration.ofSeconds(Long.getLong("lockstep.inferSeconds", 300));
+
+  /** The number of violating mutants of a protocol after which no further batch is tried. */
+  private static final int MAX_MUTANTS = Integer.getInteger("lockstep.mutants", 1_000_000);
 
   @AutoClose private static final SmtSolver SOLVER = new CachingSolver();
 
@@ -293,10 +299,15 @@ final class WrongSpecsTest {
     Map<String, ProofStatus> statuses = new TreeMap<>();
     try (SpecFiles files = CatalogProofs.files(protocol)) {
       Set<String> proved = proved(files);
-      List<MutationModel> models = modelsThatCheck(proved, files);
-      String spec = provedModule(files);
-      MutationPlan plan =
-          sample(MutationPlan.of(models, mutation -> mutation.module().equals(spec)));
+      Predicate<SpecMutation> isInSpec = mutation -> mutation.module().equals(provedModule(files));
+      // Checking hundreds of mutants in the free models, with millions of states, would take days.
+      List<MutationModel> models = modelsThatCheck(proved, files, /* free= */ false);
+      MutationPlan plan = MutationPlan.of(models, isInSpec);
+      if (plan.mutants().isEmpty()) {
+        // Only the small free models of a wire protocol take the steps of its spec.
+        models = modelsThatCheck(proved, files, /* free= */ true);
+        plan = MutationPlan.of(models, isInSpec);
+      }
       MutationRun.Options options =
           new MutationRun.Options(
               Runtime.getRuntime().availableProcessors(),
@@ -307,11 +318,17 @@ final class WrongSpecsTest {
       ObligationOrder order = order(right);
       ProofSource wrong =
           new ProofSource(MutatedModule.in(folder, right.spec()), right.overrides());
-      for (MutationReport.Result result :
-          MutationRun.run(models, List.of(), plan, options, (what, done, all) -> {}).results()) {
-        if (result.property().filter(proved::contains).isPresent()) {
-          MutatedModule.of(result.mutant()).write(folder);
-          statuses.put(result.mutant().id(), attempt(wrong::parse, order));
+      for (List<SpecMutant> batch : Lists.partition(shuffled(plan), MAX_MUTANTS)) {
+        MutationPlan part = plan.only(batch::contains);
+        for (MutationReport.Result result :
+            MutationRun.run(models, List.of(), part, options, (what, done, all) -> {}).results()) {
+          if (result.property().filter(proved::contains).isPresent()) {
+            MutatedModule.of(result.mutant()).write(folder);
+            statuses.put(result.mutant().id(), attempt(wrong::parse, order));
+          }
+        }
+        if (statuses.size() >= MAX_MUTANTS) {
+          break;
         }
       }
     }
@@ -319,36 +336,34 @@ final class WrongSpecsTest {
     assertThat(statuses).doesNotContainValue(ProofStatus.PROVED).containsValue(ProofStatus.OPEN);
   }
 
-  /** Returns all mutants, or a random sample if {@code lockstep.mutants} limits their number. */
-  private static MutationPlan sample(MutationPlan plan) {
-    int size = Integer.getInteger("lockstep.mutants", Integer.MAX_VALUE);
-    if (size >= plan.mutants().size()) {
-      return plan;
-    }
+  private static List<SpecMutant> shuffled(MutationPlan plan) {
     long seed = Long.getLong("seed", 1);
-    System.out.printf("%d of %d mutants, -Dseed=%d%n", size, plan.mutants().size(), seed);
-    List<SpecMutant> shuffled = new ArrayList<>(plan.mutants());
-    Collections.shuffle(shuffled, new Random(seed));
-    return plan.only(shuffled.subList(0, size)::contains);
+    System.out.printf("%d mutants, in the order of -Dseed=%d%n", plan.mutants().size(), seed);
+    List<SpecMutant> mutants = new ArrayList<>(plan.mutants());
+    Collections.shuffle(mutants, new Random(seed));
+    return mutants;
   }
 
   /**
    * Returns models that check only the proved properties, because another property could be
    * violated first.
    */
-  private static List<MutationModel> modelsThatCheck(Set<String> proved, SpecFiles files)
-      throws Exception {
+  private static List<MutationModel> modelsThatCheck(
+      Set<String> proved, SpecFiles files, boolean free) throws Exception {
     List<MutationModel> models = new ArrayList<>();
     for (Model model : files.protocol().models()) {
       if (model.kind() == Model.Kind.HOLDS
           && model.time() == Model.Time.CI
-          // Checking hundreds of mutants in models with millions of states would take days.
-          && !model.name().startsWith("free")
+          && model.name().startsWith("free") == free
           && isOfSpec(files, model)) {
         SpecSource source = files.model(model);
         Configuration config = Configuration.of(source);
+        ModuleTree module = ModuleTrees.parse(source.module(), source.directories(), Map.of());
         List<String> invariants =
-            config.names(Configuration.INVARIANT).stream().filter(proved::contains).toList();
+            config.names(Configuration.INVARIANT).stream()
+                .filter(proved::contains)
+                .filter(name -> !isBounded(name, module, config))
+                .toList();
         List<String> properties =
             config.names(Configuration.PROPERTY).stream().filter(proved::contains).toList();
         if (!invariants.isEmpty() || !properties.isEmpty()) {
@@ -362,6 +377,15 @@ final class WrongSpecsTest {
       }
     }
     return models;
+  }
+
+  /**
+   * Returns whether a model replaces an infinite set in the type invariant. A mutant may exceed
+   * that bound, although it satisfies the invariant as it is written and proved.
+   */
+  private static boolean isBounded(String invariant, ModuleTree module, Configuration config) {
+    return invariant.equals("TypeOK")
+        && config.replacements().keySet().stream().anyMatch(name -> uses(module, invariant, name));
   }
 
   static Stream<Arguments> faultsOfRaft() {
