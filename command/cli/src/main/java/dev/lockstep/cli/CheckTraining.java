@@ -16,14 +16,16 @@ final class CheckTraining {
   /**
    * Runs a command and exits the JVM.
    *
-   * @param arguments {@code holds} or {@code violated}, to check a model with that verdict. Any
-   *     other arguments are a command, before which the classes for all operators are loaded
+   * @param arguments {@code holds}, {@code violated} or {@code symmetric}, to check such a model.
+   *     Any other arguments are a command, before which the classes for all operators are loaded
    */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
     switch (arguments[0]) {
-      case "holds" -> check(/* holds= */ true, "--workers=1", "--format=json");
+      case "holds" -> check("Moves", "--workers=1", "--format=json");
+      // A large check looks for a symmetry too, in order to suggest it.
+      case "symmetric" -> check("Clears", "--workers=1", "--symmetry");
       // The second option is one that only picocli reads.
-      case "violated" -> check(/* holds= */ false, "--workers=2", "--color=never");
+      case "violated" -> check("Rests", "--workers=2", "--color=never");
       default -> {
         TrainingRun.preload();
         Start.main(arguments);
@@ -31,8 +33,8 @@ final class CheckTraining {
     }
   }
 
-  private static void check(boolean holds, String workers, String output) throws IOException {
-    String spec = "--spec=" + TrainingRun.writeModel(holds);
-    Start.main(new String[] {"check", spec, "--engine=auto", workers, output});
+  private static void check(String property, String workers, String option) throws IOException {
+    String spec = "--spec=" + TrainingRun.writeModel(property);
+    Start.main(new String[] {"check", spec, "--engine=auto", workers, option});
   }
 }

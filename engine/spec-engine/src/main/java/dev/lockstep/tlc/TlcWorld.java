@@ -50,6 +50,15 @@ final class TlcWorld {
    */
   static final List<String> DEFERRED_CLASSES =
       List.of(
+          "dev.lockstep.tlc.engine.internal.explanation.CauseFinder",
+          "dev.lockstep.tlc.engine.internal.explanation.FormulaNotes",
+          "dev.lockstep.tlc.engine.internal.explanation.GuardFinder",
+          "dev.lockstep.tlc.engine.internal.explanation.GuardScore",
+          "dev.lockstep.tlc.engine.internal.explanation.GuardScorer",
+          "dev.lockstep.tlc.engine.internal.loading.ConfigErrors",
+          "dev.lockstep.tlc.engine.internal.loading.InstallationHints",
+          "dev.lockstep.tlc.engine.internal.loading.LinkageCheck",
+          "dev.lockstep.tlc.engine.internal.loading.SingleLineFormatter",
           "tlc2.output.Messages",
           "tlc2.tool.fp.DiskFPSet",
           "tlc2.tool.fp.OffHeapDiskFPSet",

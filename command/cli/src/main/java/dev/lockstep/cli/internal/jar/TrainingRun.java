@@ -21,6 +21,7 @@ public final class TrainingRun {
           "dev/lockstep/cli/internal/tlc/",
           "dev/lockstep/evaluator/",
           "dev/lockstep/tlc/engine/",
+          "pcal/",
           "tla2sany/semantic/",
           "tlc2/module/",
           "tlc2/value/");
@@ -83,7 +84,8 @@ public final class TrainingRun {
                 /\\ log \\in Seq(Message) /\\ sent \\subseteq Message /\\ Sum(log) \\in Nat
                 /\\ {log[i].from : i \\in 1 .. Len(log)} = {n \\in Node : phase[n] # "idle"}
       Bounded == round <= Max
-      Moves == /\\ [][round' # round => sent' = {}]_vars
+      Clears == [][round' # round => sent' = {}]_vars
+      Moves == /\\ Clears
                /\\ []<>(log = <<>>)
                /\\ \\A n \\in Node : phase[n] = "sent" ~> phase[n] = "idle"
       Rests == <>[](log = <<>>)
@@ -114,11 +116,11 @@ public final class TrainingRun {
   /**
    * Writes a model of a small protocol, and returns the file of its module.
    *
-   * @param holds whether the model satisfies its temporal property
+   * @param property {@code Moves} or {@code Rests}, which are temporal properties, or the action
+   *     property {@code Clears}. Only {@code Rests} is violated
    */
-  public static Path writeModel(boolean holds) throws IOException {
+  public static Path writeModel(String property) throws IOException {
     Path folder = TemporaryDirectory.create("lockstep-training-").path();
-    String property = holds ? "Moves" : "Rests";
     Files.writeString(folder.resolve("Training.cfg"), PROTOCOL_CONFIG + " PROPERTY " + property);
     return Files.writeString(folder.resolve("Training.tla"), PROTOCOL);
   }

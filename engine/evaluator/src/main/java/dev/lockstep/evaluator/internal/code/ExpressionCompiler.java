@@ -328,7 +328,14 @@ final class ExpressionCompiler {
     boolean isSet = isChecked || items.isLazy() || op == Op.FUNCTION;
     ItemSource generator = generator(items);
     LoopNodes loop =
-        new LoopNodes(term.slot(), collection, generator, isSet, compile(term.body()), meter);
+        new LoopNodes(
+            term.slot(),
+            collection,
+            generator,
+            isSet,
+            compile(term.body()),
+            LoopCondition.of(term, this),
+            meter);
     if (op == Op.FOR_ALL
         && generator == null
         && !term.isImpure()

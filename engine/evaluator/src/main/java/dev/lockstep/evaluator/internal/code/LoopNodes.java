@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoopNodes {
   private static final Value[] NO_ITEMS = {};
+  private static final int RECENT_ITEMS = 512;
 
   private final int slot;
   private final ExpressionNode collection;
   private final @Nullable ItemSource generator;
   private final boolean isSet;
   private final ExpressionNode body;
+  private final @Nullable ExpressionNode condition;
   private final WorkMeter meter;
 
   /**
@@ -27,6 +29,7 @@ final class LoopNodes {
    * is a set.
    *
    * @param generator generates the items without listing the collection, or is null
+   * @param condition the {@link LoopCondition}, if the loop has one
    */
   LoopNodes(
       int slot,
@@ -34,7 +37,9 @@ final class LoopNodes {
       @Nullable ItemSource generator,
       boolean isSet,
       ExpressionNode body,
+      @Nullable ExpressionNode condition,
       WorkMeter meter) {
+    this.condition = condition;
     this.meter = meter;
     this.generator = generator;
     this.slot = slot;
@@ -43,14 +48,19 @@ final class LoopNodes {
     this.body = body;
   }
 
-  private Value[] items(Value value) {
+  /** Returns the items of the collection, or none if no item can affect the result. */
+  private Value[] items(Value value, Value[] frame) {
     EvaluationException.throwIfInterrupted();
-    meter.work += (long) WorkMeter.ITERATION * value.items().length;
-    return isSet ? value.elements() : value.items();
+    Value[] items = isSet ? value.elements() : value.items();
+    if (condition != null && items.length > 1 && !condition.test(frame)) {
+      return NO_ITEMS;
+    }
+    meter.work += (long) WorkMeter.ITERATION * items.length;
+    return items;
   }
 
   private Value[] items(Value[] frame) {
-    return items(collection.value(frame));
+    return items(collection.value(frame), frame);
   }
 
   /**
@@ -116,12 +126,15 @@ final class LoopNodes {
 
   /**
    * Returns the node for {@code \A}, if the body is pure and reads only the loop variable. The node
-   * skips the items that the last collection which passed had too. In a type invariant, this leaves
-   * the few items that differ between two states.
+   * skips the items that the last collection which passed had too, and those that have passed
+   * recently. In a type invariant, this leaves few items.
    */
   ExpressionNode forAllNew() {
     return new ExpressionNode.Condition() {
       private Value[] passed = {};
+
+      // A direct-mapped table with the hashes of recent items that have passed.
+      private final long[] recent = new long[RECENT_ITEMS];
 
       @Override
       boolean decide(Value[] frame) {
@@ -135,8 +148,7 @@ final class LoopNodes {
           } else if (j + 1 < known.length && known[j + 1] == items[i]) {
             j += 2;
           } else {
-            meter.work += WorkMeter.ITERATION;
-            if (!BinderNodes.testWith(frame, slot, items[i], body)) {
+            if (!passes(items[i], frame)) {
               return false;
             }
             // The item has either replaced the known one, or was inserted before it.
@@ -145,6 +157,18 @@ final class LoopNodes {
         }
         meter.work += items.length / 2;
         passed = items;
+        return true;
+      }
+
+      private boolean passes(Value item, Value[] frame) {
+        int bucket = (int) item.hash() & (RECENT_ITEMS - 1);
+        if (recent[bucket] != item.hash()) {
+          meter.work += WorkMeter.ITERATION;
+          if (!BinderNodes.testWith(frame, slot, item, body)) {
+            return false;
+          }
+          recent[bucket] = item.hash();
+        }
         return true;
       }
     };
@@ -190,7 +214,7 @@ final class LoopNodes {
       @Override
       Value evaluate(Value[] frame) {
         Value all = collection.value(frame);
-        Value[] items = items(all);
+        Value[] items = items(all, frame);
         // Most filters keep few items, so the array starts small.
         Value[] kept = NO_ITEMS;
         int size = 0;
@@ -222,7 +246,7 @@ final class LoopNodes {
       @Override
       Value evaluate(Value[] frame) {
         Value all = collection.value(frame);
-        Value[] items = items(all);
+        Value[] items = items(all, frame);
         Value[] results = new Value[items.length];
         Value outer = frame[slot];
         try {

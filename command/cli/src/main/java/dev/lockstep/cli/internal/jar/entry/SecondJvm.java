@@ -21,7 +21,8 @@ final class SecondJvm implements Runnable {
           + " -XX:Tier3CompileThreshold=8000 -XX:Tier4InvocationThreshold=60000"
           + " -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000"
           + " -XX:Tier4BackEdgeThreshold=1000000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6"
-          + " -XX:InlineSmallCode=800 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -Xss16m"
+          + " -XX:InlineSmallCode=800 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0"
+          + " -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=3 -XX:TypeProfileLevel=0 -Xss16m"
           + " -Xlog:disable -Xlog:all=error,cds=off:stderr";
 
   /**

@@ -60,15 +60,19 @@ final class PlusCalTranslation {
 
   /** Returns the offset of the algorithm if the module has one that is not translated. */
   static Optional<Integer> findUntranslated(String text) {
+    // Before the JIT compiler has run, the search for the algorithm takes as long as the parser.
+    if (!(text.contains("--algorithm") || text.contains("--fair")) || hasTranslationBlock(text)) {
+      return Optional.empty();
+    }
     Matcher algorithm = ALGORITHM.matcher(text);
-    return text.contains("algorithm") && algorithm.find() && !isTranslated(text)
+    return algorithm.find()
+            && !GENERATED_DEFINITION.matcher(ExtendedModules.withoutComments(text)).find()
         ? Optional.of(algorithm.start())
         : Optional.empty();
   }
 
-  private static boolean isTranslated(String text) {
-    return (text.contains(BEGIN) && !EMPTY_TRANSLATION_BLOCK.matcher(text).find())
-        || GENERATED_DEFINITION.matcher(ExtendedModules.withoutComments(text)).find();
+  private static boolean hasTranslationBlock(String text) {
+    return text.contains(BEGIN) && !EMPTY_TRANSLATION_BLOCK.matcher(text).find();
   }
 
   /**
