@@ -18,6 +18,7 @@ public final class LazySets {
 
   private final TermFactory terms;
   private final SetTables tables;
+  private final Unions unions;
 
   /**
    * The slot that holds the element in membership tests, for each set. With a fixed slot, all tests
@@ -30,6 +31,7 @@ public final class LazySets {
   public LazySets(TermFactory terms) {
     this.terms = terms;
     this.tables = new SetTables(terms, this);
+    this.unions = new Unions(terms, this);
   }
 
   static boolean isLazy(Op op, Term[] operands) {
@@ -39,12 +41,7 @@ public final class LazySets {
       case INTERSECTION, DIFFERENCE, FILTER -> operands[0].isLazy;
       case IF -> (operands[1].isLazy && (operands[2].isLazy || operands[2].op == Op.FAIL));
       case LET -> operands[1].isLazy && arePure(operands);
-      case UNION_OF_ALL ->
-          operands[0].op == Op.SET_MAP
-              ? hasUnlisted(operands[0].body())
-              : operands[0].op == Op.SET_OF
-                  ? hasUnlisted(operands[0].operands)
-                  : operands[0].isLazy;
+      case UNION_OF_ALL -> operands[0].isLazy || Unions.mayHaveSymbolic(operands[0]);
       default -> false;
     };
   }
@@ -380,10 +377,23 @@ public final class LazySets {
       return inBranches(left, branch -> union(branch, right));
     } else if (isMixed(right) && !left.isLazy && !left.hasEffects()) {
       return inBranches(right, branch -> union(left, branch));
+    } else if (right.op == Op.RANGE && isEmpty(left)) {
+      // TLC's result is still a range, which folding would turn into a listed set.
+      return right;
     }
     return left.isLazy && !right.isLazy
         ? terms.apply(Op.UNION, right, left)
         : terms.apply(Op.UNION, left, right);
+  }
+
+  private boolean isEmpty(Term set) {
+    Value known = set.constant();
+    return known != null && terms.constant(known) == terms.setOf();
+  }
+
+  /** Returns the term {@code UNION parts}. */
+  public Term unionOfAll(Term parts) {
+    return unions.of(parts);
   }
 
   public Term intersection(Term left, Term right) {
@@ -530,15 +540,7 @@ public final class LazySets {
           terms.apply(Op.COMBINATIONS, terms.functionOf(keys(set), enumerations(factors(set))));
       case LET -> terms.bind(Op.LET, set.slot, operands[0], enumeration(operands[1]));
       case FUNCTION_SET -> terms.apply(Op.ALL_FUNCTIONS, operands[0], enumeration(operands[1]));
-      case UNION_OF_ALL -> {
-        if (operands[0].op == Op.SET_OF && operands[0].operands.length == 1) {
-          yield enumeration(operands[0].operand(0));
-        }
-        int slot = elementSlot(operands[0]);
-        Term parts =
-            terms.bind(Op.MAP, slot, enumeration(operands[0]), enumeration(terms.slot(slot)));
-        yield terms.apply(Op.FLATTEN, parts);
-      }
+      case UNION_OF_ALL -> unions.enumeration(operands[0]);
       default -> terms.apply(Op.AS_SET, set);
     };
   }

@@ -33,6 +33,9 @@ public final class Term {
   /** Whether this term is lazy, or selects a value that may be lazy or a long range. */
   final boolean mayBeLazy;
 
+  /** Whether TLC's value of this term may be a lazy set or a range of any length. */
+  final boolean mayBeSymbolic;
+
   /** Whether this term is a function that holds a set that should not be listed. */
   final boolean isTable;
 
@@ -77,6 +80,7 @@ public final class Term {
         isLazy
             || (op == Op.IF && (operands[1].isUnlistedSet() || operands[2].isUnlistedSet()))
             || (op == Op.LET && body().isUnlistedSet() && LazySets.arePure(operands));
+    this.mayBeSymbolic = mayBeLazy || Unions.mayBeSymbolic(op, operands);
     this.isTable = SetTables.isTable(op, operands) && LazySets.arePure(operands);
     this.hasLoop = loops || calls || isLazy;
     this.isBoolean = yieldsBoolean();

@@ -163,7 +163,7 @@ final class BuiltInTranslator implements ToolGlobals {
       case OPCODE_cap -> sets.intersection(args[0], args[1]);
       case OPCODE_setdiff -> sets.difference(args[0], args[1]);
       case OPCODE_subset -> terms.apply(Op.POWER_SET, args);
-      case OPCODE_union -> terms.apply(Op.UNION_OF_ALL, args);
+      case OPCODE_union -> sets.unionOfAll(args[0]);
       case OPCODE_sof -> terms.apply(Op.FUNCTION_SET, args);
       case OPCODE_cp -> sets.product(terms.tuple(args));
       case OPCODE_se -> terms.setOf(args);

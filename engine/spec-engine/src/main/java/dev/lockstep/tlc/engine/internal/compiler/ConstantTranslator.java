@@ -7,8 +7,10 @@ import dev.lockstep.evaluator.internal.term.TermFactory;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
@@ -96,7 +98,7 @@ final class ConstantTranslator {
     } else if (value instanceof UnionValue union
         && union.set instanceof SetEnumValue parts
         && !isEnumerated(union, "realSet")) {
-      return terms.apply(Op.UNION_OF_ALL, terms.setOf(translateAll(parts.elems.toArray())));
+      return lazyUnion(parts);
     } else if (value instanceof UserValue set) {
       return infiniteSet(set.userObj);
     } else if (value instanceof SetPredValue set
@@ -117,6 +119,25 @@ final class ConstantTranslator {
       return terms.record(keys, translateAll(table.values));
     }
     return terms.constant(translator.values().fromTlc(value));
+  }
+
+  /** Translates a {@code UNION} that TLC has not enumerated, although it has sorted the parts. */
+  private Term lazyUnion(SetEnumValue parts) {
+    List<Term> all = new ArrayList<>();
+    for (IValue part : parts.elems.toArray()) {
+      // The term of a UNION preserves the order of enumeration only for its first part.
+      boolean isUnsorted =
+          (part instanceof UnionValue && !isEnumerated(part, "realSet"))
+              || (part instanceof SetCupValue && !isEnumerated(part, "cupSet"));
+      all.add(isUnsorted ? 0 : all.size(), of(part));
+    }
+    Term union = terms.apply(Op.UNION_OF_ALL, terms.setOf(all.toArray(new Term[0])));
+    if (union.isLazy()) {
+      return union;
+    }
+    // Sorting has listed all lazy parts. An empty range keeps the union itself lazy.
+    all.add(terms.apply(Op.RANGE, terms.constant(1), terms.constant(0)));
+    return terms.apply(Op.UNION_OF_ALL, terms.setOf(all.toArray(new Term[0])));
   }
 
   /** Returns whether a value is a function that holds a lazy set or a long range at any depth. */
