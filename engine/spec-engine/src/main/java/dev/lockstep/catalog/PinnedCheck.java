@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The result of checking a model, compared with the result that is pinned for it in {@code
@@ -61,8 +62,25 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
   public static EngineResult search(
       SpecSource source, Model model, Options options, Search search, Engine engine)
       throws SpecException, InterruptedException {
+    List<Runnable> cleanups = new CopyOnWriteArrayList<>();
+    try {
+      return search(source, model, options, search, engine, cleanups);
+    } finally {
+      cleanups.forEach(CheckSettings.current().cleanup()::execute);
+    }
+  }
+
+  /** Runs the searches, and collects the tasks that delete the last search's checkpoint. */
+  private static EngineResult search(
+      SpecSource source,
+      Model model,
+      Options options,
+      Search search,
+      Engine engine,
+      List<Runnable> cleanups)
+      throws SpecException, InterruptedException {
     long start = System.nanoTime();
-    EngineResult found = searchOnce(source, model, options, search, engine);
+    EngineResult found = searchOnce(source, model, options, search, engine, cleanups);
     if (found.engine() == Engine.TLC
         || model.verdict() != Verdict.VIOLATED
         || found.result().verdict() != Verdict.VIOLATED
@@ -73,6 +91,9 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
     if (engine == Engine.LOCKSTEP) {
       throw new SpecException(source.module(), 0, 0, EngineErrors.refusal(reason), null);
     }
+    // The second search needs the directory of the checkpoints.
+    cleanups.forEach(Runnable::run);
+    cleanups.clear();
     long spentSeconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
     Options rest =
         options
@@ -82,7 +103,7 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
                     options.withBudget(time.minusSeconds(Math.min(spentSeconds, time.toSeconds()))))
             .orElse(options);
     return new EngineResult(
-        searchOnce(source, model, rest, fromStart(search), Engine.TLC).search(),
+        searchOnce(source, model, rest, fromStart(search), Engine.TLC, cleanups).search(),
         Engine.TLC,
         Optional.of(reason));
   }
@@ -103,16 +124,18 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
 
   /**
    * Runs one search. The pinned counts of a violated temporal property are those of the complete
-   * state graph, so a model that is expected to be violated gets no early liveness check. Its
-   * checkpoint is deleted immediately, because a second search may need the directory.
+   * state graph, so a model that is expected to be violated gets no early liveness check.
    */
   private static EngineResult searchOnce(
-      SpecSource source, Model model, Options options, Search search, Engine engine)
+      SpecSource source,
+      Model model,
+      Options options,
+      Search search,
+      Engine engine,
+      List<Runnable> cleanups)
       throws SpecException, InterruptedException {
-    CheckSettings settings = CheckSettings.current();
-    return (model.verdict() == Verdict.VIOLATED
-            ? settings.with(Flag.LIVENESS_AT_END).withCleanup(Runnable::run)
-            : settings)
+    CheckSettings settings = CheckSettings.current().withCleanup(cleanups::add);
+    return (model.verdict() == Verdict.VIOLATED ? settings.with(Flag.LIVENESS_AT_END) : settings)
         .<EngineResult, SpecException, InterruptedException>during(
             () -> ModelChecker.search(source, options, search, engine));
   }

@@ -87,6 +87,25 @@ class CheckpointDiskTest {
     assertThat(folder().toFile().list()).containsExactly("lockstep.lock");
   }
 
+  @Test
+  void the_directory_of_optional_checkpoints_is_deleted_with_the_checkpoint() throws Exception {
+    do {
+      search(20_000, Engine.AUTO, OptionalLong.of(200), false, note -> {});
+    } while (!Files.exists(folder().resolve("checkpoint-1")));
+    List<Runnable> cleanups = new ArrayList<>();
+
+    CheckSettings.DEFAULT
+        .with(CheckSettings.Flag.OPTIONAL_CHECKPOINTS)
+        .withCleanup(cleanups::add)
+        .<EngineResult, Exception, Exception>during(
+            () -> search(20_000, Engine.AUTO, OptionalLong.empty(), true, note -> {}));
+
+    assertThat(folder().resolve("checkpoint-1")).exists();
+    assertThat(folder().resolve("lockstep.lock")).exists();
+    cleanups.forEach(Runnable::run);
+    assertThat(folder()).doesNotExist();
+  }
+
   /**
    * Returns a listener that puts a directory in the place of a working file. The folder looks as if
    * a check had been killed there, so the first note comes before the search begins.

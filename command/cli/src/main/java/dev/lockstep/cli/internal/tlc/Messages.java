@@ -72,6 +72,11 @@ final class Messages {
     out.flush();
   }
 
+  /** Returns whether everything so far could be written to the output. */
+  boolean areAllWritten() {
+    return !out.checkError();
+  }
+
   private void print(Level level, int code, String text) {
     if (level != Level.ERROR && options.suppressedCodes.contains(code)) {
       return;

@@ -30,6 +30,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -57,6 +58,9 @@ final class TlcRun {
   private final ErrorPrinter errors;
   private final Statistics statistics;
   private final SimulationReport simulation;
+
+  /** The tasks that delete the checkpoint. They wait until the verdict has been printed. */
+  private final List<Runnable> cleanups = new CopyOnWriteArrayList<>();
 
   /**
    * Prepares a check.
@@ -91,6 +95,14 @@ final class TlcRun {
 
   /** Checks the model, and returns the exit code. */
   int run(ModelFiles files) throws IOException, InterruptedException {
+    int status = checkAndReport(files);
+    if (messages.areAllWritten()) {
+      cleanups.forEach(Runnable::run);
+    }
+    return status;
+  }
+
+  private int checkAndReport(ModelFiles files) throws IOException, InterruptedException {
     if (engine == Engine.LOCKSTEP && hasLowSetLimit()) {
       return messages.error(Code.GENERAL, LOW_SET_LIMIT + ", but the engine lockstep was chosen");
     }
@@ -202,12 +214,13 @@ final class TlcRun {
       flags.add(Flag.OPTIONAL_CHECKPOINTS);
     }
     return new CheckSettings(
-        flags,
-        OptionalLong.of(seed),
-        options.postconditions,
-        options.dump,
-        listener,
-        options.maxSetSize);
+            flags,
+            OptionalLong.of(seed),
+            options.postconditions,
+            options.dump,
+            listener,
+            options.maxSetSize)
+        .withCleanup(cleanups::add);
   }
 
   /** Returns whether {@code -maxSetSize} is below the limit that Lockstep's engine applies. */

@@ -1,24 +1,29 @@
 package dev.lockstep.cli.internal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.cli.CommandRun;
 import dev.lockstep.cli.internal.output.TerminalInfo;
+import dev.lockstep.cli.internal.tlc.TlcCommand;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Tests the end of a check that has resumed from a checkpoint. */
 @Tag("ci")
@@ -82,6 +88,54 @@ class ResumedCheckTest {
 
     assertThat(folder.resolve("checkpoint-1")).exists();
     CommandRun.of(words).assertViolated();
+    assertThat(folder.toFile().list()).containsExactly("lockstep.lock");
+  }
+
+  @Test
+  void the_verb_tlc_deletes_the_checkpoint_only_if_the_verdict_could_be_printed() throws Exception {
+    List<String> words = List.of(module.toString(), "-recover", folder.toString());
+    Writer broken = Writer.nullWriter();
+    broken.close();
+    PrintWriter working = new PrintWriter(Writer.nullWriter());
+
+    runTlc(words, new PrintWriter(broken));
+
+    assertThat(folder.toFile().list()).anyMatch(name -> name.startsWith("checkpoint-"));
+    assertThat(runTlc(words, working)).isEqualTo(12);
+    assertThat(folder.toFile().list()).containsExactly("lockstep.lock");
+  }
+
+  private static int runTlc(List<String> words, PrintWriter out) {
+    return new CommandLine(new TlcCommand())
+        .setUnmatchedOptionsArePositionalParams(true)
+        .setOut(out)
+        .execute(words.toArray(String[]::new));
+  }
+
+  @Test
+  void a_model_that_should_be_violated_keeps_its_checkpoint_until_the_cleanup() throws Exception {
+    Model pinned = Catalog.load().protocol("two-phase-commit").model("probe-blocked");
+    List<Runnable> cleanups = new ArrayList<>();
+    Options options = Options.deterministic();
+
+    // With this engine, the first search is the last one.
+    assertThatExceptionOfType(SpecException.class)
+        .isThrownBy(
+            () ->
+                CheckSettings.DEFAULT
+                    .withCleanup(cleanups::add)
+                    .<EngineResult, SpecException, InterruptedException>during(
+                        () ->
+                            PinnedCheck.search(
+                                source,
+                                pinned,
+                                options,
+                                search(/* recover= */ true),
+                                Engine.LOCKSTEP)))
+        .withMessageContaining("pinned violation");
+
+    assertThat(folder.resolve("checkpoint-1")).exists();
+    cleanups.forEach(Runnable::run);
     assertThat(folder.toFile().list()).containsExactly("lockstep.lock");
   }
 

@@ -56,6 +56,8 @@ public abstract class CancellableChecker extends ModelChecker {
   /** The queue that TLC has created. It has threads even if a stack has replaced it. */
   private final IStateQueue diskQueue;
 
+  private final QueueWriter queueWriter;
+
   private volatile boolean cancelled;
   private volatile boolean hasPrintedError;
   private volatile int statesBeforeError;
@@ -79,6 +81,7 @@ public abstract class CancellableChecker extends ModelChecker {
     this.extensions = setup.extensions();
     this.run = setup.run();
     this.diskQueue = theStateQueue;
+    this.queueWriter = QueueWriter.of(diskQueue);
     if (run.isDepthFirst()) {
       useStack();
     }
@@ -153,6 +156,10 @@ public abstract class CancellableChecker extends ModelChecker {
 
   boolean isCancelled() {
     return cancelled;
+  }
+
+  QueueWriter queueWriter() {
+    return queueWriter;
   }
 
   /** Lets the workers end as if all states had been explored. */
@@ -234,7 +241,13 @@ public abstract class CancellableChecker extends ModelChecker {
    * Requests that the check stop. It stops promptly while it explores states, and later if it is in
    * another phase.
    */
-  synchronized void cancel() {
+  void cancel() {
+    // This comes first, because a worker that waits for the writer holds the queue's monitor.
+    queueWriter.releaseWaitersIfFailing();
+    stopExploring();
+  }
+
+  private synchronized void stopExploring() {
     cancelled = true;
     // TLC holds this monitor from the time it sets errState until it has printed the run to that
     // state.

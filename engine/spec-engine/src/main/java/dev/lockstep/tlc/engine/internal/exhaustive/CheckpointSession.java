@@ -366,29 +366,41 @@ final class CheckpointSession {
     }
     isClosed = true;
     try {
+      boolean isEmpty;
       try {
         folder.close();
       } finally {
+        isEmpty = !folder.hasCheckpoint();
         if (decided) {
           saved = OptionalLong.empty();
-          if (folder.hasCheckpoint()) {
+          if (!isEmpty) {
             cleanup.execute(this::deleteCheckpoints);
           }
         }
       }
-      if (isOptional && !hasCheckpoint()) {
-        // Each such run has a new directory, which the user has not named.
-        folder.deleteEmptyFolder();
+      if (isEmpty) {
+        deleteOptionalFolder();
       }
     } catch (IOException e) {
       noteUndeleted(e);
     }
   }
 
+  private void deleteOptionalFolder() throws IOException {
+    if (isOptional) {
+      // Each such run has a new directory, which the user has not named.
+      folder.deleteEmptyFolder();
+    }
+  }
+
   /** Locks the directory again, which {@link #close} has released, and deletes its checkpoints. */
   private void deleteCheckpoints() {
-    try (CheckpointFolder reopened = CheckpointFolder.open(plan.directory(), /* recover= */ true)) {
-      reopened.deleteCheckpoints();
+    try {
+      try (CheckpointFolder reopened =
+          CheckpointFolder.open(plan.directory(), /* recover= */ true)) {
+        reopened.deleteCheckpoints();
+      }
+      deleteOptionalFolder();
     } catch (IOException e) {
       noteUndeleted(e);
     }

@@ -21,7 +21,6 @@ import tlc2.tool.ModelChecker;
 import tlc2.tool.Worker;
 import tlc2.tool.liveness.ILiveCheck;
 import tlc2.tool.queue.DiskStateQueue;
-import tlc2.util.StatePoolWriter;
 
 /**
  * Writes the checkpoints of a search by TLC, and recovers from a checkpoint. TLC itself writes and
@@ -227,8 +226,7 @@ final class Checkpointer {
   private void write(CancellableChecker checker, ILiveCheck liveness)
       throws IOException, InterruptedException {
     // TLC does not wait for the part of the queue that is still being written to disk.
-    ((StatePoolWriter) TlcInternals.get(DiskStateQueue.class, "writer", checker.theStateQueue))
-        .ensureWritten();
+    checker.queueWriter().awaitWritten();
     checker.theStateQueue.beginChkpt();
     checker.trace.beginChkpt();
     liveness.beginChkpt();
