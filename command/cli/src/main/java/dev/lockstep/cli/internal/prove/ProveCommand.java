@@ -214,7 +214,7 @@ public final class ProveCommand implements Callable<Integer> {
       Catalog catalog = Catalog.load();
       for (Protocol protocol : names.stream().map(catalog::protocol).distinct().toList()) {
         try (SpecFiles files = catalog.extract(protocol)) {
-          infer(proofs, protocol.name(), InferenceRun.sourceOf(files), interruption);
+          infer(proofs, protocol.name(), InferenceRun.sourceOf(files, invariants), interruption);
         }
       }
     }

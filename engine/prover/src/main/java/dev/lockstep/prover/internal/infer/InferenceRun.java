@@ -62,14 +62,20 @@ public final class InferenceRun {
     return new InferenceRun(source, SearchLimits.SHORT, Optional.empty(), solving, listener);
   }
 
-  /** Returns the source of a protocol's spec, without its proof. */
-  public static ProofSource sourceOf(SpecFiles files) {
+  /**
+   * Returns the source of a protocol's spec, without its proof.
+   *
+   * @param invariants the invariants to prove, or none for the module's theorems
+   */
+  public static ProofSource sourceOf(SpecFiles files, List<String> invariants) {
     String module = files.protocol().spec();
+    // In an extension of a protocol, the name Spec stands for the protocol that it extends.
+    String config = invariants.isEmpty() ? "" : "SPECIFICATION " + files.protocol().specification();
     return new ProofSource(
-        new SpecSource(module, List.of(files.directory()), module + ".cfg", ""),
+        new SpecSource(module, List.of(files.directory()), module + ".cfg", config),
         files.protocol().substitutions(),
         Optional.of(module),
-        List.of());
+        List.copyOf(invariants));
   }
 
   /** Makes {@link #result} return immediately with the results so far. */

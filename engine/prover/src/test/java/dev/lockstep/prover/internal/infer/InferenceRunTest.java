@@ -152,7 +152,10 @@ final class InferenceRunTest {
       ObligationRunner solving = new ObligationRunner(SOLVER, 2, SEED, 2, 1);
       InferenceResult result =
           new InferenceRun(
-                  InferenceRun.sourceOf(files), folder, solving, (activity, done, all) -> {})
+                  InferenceRun.sourceOf(files, List.of()),
+                  folder,
+                  solving,
+                  (activity, done, all) -> {})
               .result(UNLIMITED);
 
       assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.HOLDS);

@@ -132,7 +132,7 @@ final class WrongSpecsTest {
     long most = CatalogProofs.onlyIfLong().findAny().isPresent() ? Long.MAX_VALUE : 2;
     Map<String, String> outcomes = new TreeMap<>();
     try (SpecFiles files = CatalogProofs.files(protocol)) {
-      ProofSource right = InferenceRun.sourceOf(files);
+      ProofSource right = InferenceRun.sourceOf(files, List.of());
       Set<String> defined = right.module().definitions().keySet();
       for (Model twin : models(files, Model.Kind.TWIN)) {
         SpecSource model = files.model(twin);
@@ -146,7 +146,8 @@ final class WrongSpecsTest {
         }
         Map<String, String> mistake = mistake(files, twin);
         if (!Collections.disjoint(mistake.keySet(), defined)) {
-          ProofSource wrong = new ProofSource(withOnlyConstants(model), overrides(files, mistake));
+          SpecSource spec = withOnlyConstants(model, files.protocol().specification());
+          ProofSource wrong = new ProofSource(spec, overrides(files, mistake));
           outcomes.put(twin.name(), infer(wrong.withInvariants(broken)));
         }
       }
@@ -159,10 +160,12 @@ final class WrongSpecsTest {
   }
 
   /**
-   * Returns a twin's module with the values of its constants, in which inference first looks for a
-   * violating run. Any other part of the configuration would by itself rule out a proof.
+   * Returns a twin's module with the protocol's specification and the values of its constants, in
+   * which inference first looks for a violating run. Any other part of the configuration would by
+   * itself rule out a proof.
    */
-  private static SpecSource withOnlyConstants(SpecSource model) throws SpecException {
+  private static SpecSource withOnlyConstants(SpecSource model, String specification)
+      throws SpecException {
     Configuration given = Configuration.of(model);
     List<String> constants =
         ModuleTrees.parse(model.module(), model.directories(), Map.of()).constants();
@@ -171,7 +174,8 @@ final class WrongSpecsTest {
     SortedMap<String, String> replacements = new TreeMap<>(given.replacements());
     replacements.keySet().retainAll(constants);
     Configuration only = new Configuration(values, replacements, List.of(), new TreeMap<>(), false);
-    return new SpecSource(model.module(), model.directories(), model.configName(), only.text());
+    String text = only.text() + "\nSPECIFICATION " + specification + "\n";
+    return new SpecSource(model.module(), model.directories(), model.configName(), text);
   }
 
   private String infer(ProofSource source) throws SpecException {
