@@ -75,6 +75,9 @@ public final class PlainCheck {
             check.specOptions.path =
                 Stream.concat(check.specOptions.path.stream(), Stream.of(Path.of(value))).toList();
         case "--workers" -> check.workers = Optional.of(new WorkerCount().convert(value));
+        case "--checkpoint" -> check.searchOptions.checkpoint = Optional.of(Path.of(value));
+        case "--checkpoint-seconds" ->
+            check.searchOptions.checkpointSeconds = Optional.of(Integer.valueOf(value));
         case "--engine" -> {
           check.engine =
               Stream.of(Engine.values()).filter(e -> e.toString().equals(value)).findFirst();
@@ -88,7 +91,7 @@ public final class PlainCheck {
         }
       }
       return true;
-    } catch (InvalidPathException | CommandLine.TypeConversionException e) {
+    } catch (InvalidPathException | NumberFormatException | CommandLine.TypeConversionException e) {
       return false;
     }
   }

@@ -19,6 +19,7 @@ final class PlainCheckTest {
         "check --spec My.tla",
         "check --spec=a=b/My.tla --config=My.cfg --workers=auto --format=text --engine=auto",
         "check --engine lockstep --format json --workers 3 --no-deadlock --spec My.tla",
+        "check --spec My.tla --checkpoint states --checkpoint-seconds 5",
         "check --path a --spec My.tla --path b.jar --engine tlc --workers 0"
       })
   void common_options_get_the_values_that_picocli_gives_them(String line) {
@@ -54,6 +55,7 @@ final class PlainCheckTest {
         "check --spec My.tla --no-deadlock=false",
         "check --spec My.tla --no-deadlock --no-deadlock",
         "check --spec My.tla --workers many",
+        "check --spec My.tla --checkpoint-seconds soon",
         "check --spec My.tla --engine other",
         "check --spec My.tla --format xml",
         "check --spec My.tla --budget-seconds 5"

@@ -37,6 +37,18 @@ final class KeyNumbering {
     return Arrays.copyOfRange(keys, number * width, (number + 1) * width);
   }
 
+  /** Returns the words of all keys from the given number on. */
+  long[] keysFrom(int first) {
+    return Arrays.copyOfRange(keys, first * width, size * width);
+  }
+
+  /** Adds the keys that {@link #keysFrom} has returned. */
+  void addAll(long[] words) {
+    for (int offset = 0; offset < words.length; offset += width) {
+      number(words, offset);
+    }
+  }
+
   /** Returns a view of the keys so far. It must be handed to other threads safely. */
   View view() {
     return new View();

@@ -3,7 +3,6 @@ package dev.lockstep.evaluator.internal.liveness;
 import dev.lockstep.common.internal.IntList;
 import dev.lockstep.evaluator.internal.store.LongLog;
 import dev.lockstep.evaluator.internal.store.SerialProfile;
-import dev.lockstep.evaluator.internal.value.EvaluationException;
 import java.nio.IntBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -32,9 +31,6 @@ final class StateGraph implements AutoCloseable {
    */
   private static final int CACHED_STATES = 1 << 15;
 
-  /** The header of an initial state in the log. The header of a batch is its length. */
-  private static final long INITIAL_RECORD = -1;
-
   private final int labelWords;
   private final long tableBytes;
   private final KeyNumbering states = new KeyNumbering(1);
@@ -58,7 +54,7 @@ final class StateGraph implements AutoCloseable {
   private long[] addresses = new long[16];
   private int expanded;
   private int limit = Integer.MAX_VALUE;
-  private @Nullable LongLog log;
+  private @Nullable StateGraphLog log;
 
   /**
    * Creates an empty graph.
@@ -83,29 +79,21 @@ final class StateGraph implements AutoCloseable {
   }
 
   /**
-   * Adds the states that a log holds, and appends all further ones to it. Initial states must not
-   * have labels.
+   * Adds the states that a log holds, and appends all further ones to it. This graph must be empty,
+   * and initial states must not have labels.
    */
-  void recordIn(LongLog records) {
-    for (LongLog.Reader stored = records.reader(); stored.hasNext(); ) {
-      EvaluationException.throwIfInterrupted();
-      long header = stored.next();
-      if (header == INITIAL_RECORD) {
-        addInitial(stored.next());
-      } else {
-        long[] batch = new long[(int) header];
-        Arrays.setAll(batch, index -> stored.next());
-        add(batch, batch.length);
-      }
-    }
-    log = records;
+  synchronized void recordIn(LongLog records) {
+    StateGraphLog stored = new StateGraphLog(records, states, labels);
+    stored.restore(initial::add, items -> storeRows(items, items.length));
+    log = stored;
   }
 
   synchronized void addInitial(long key) {
+    int state = states.number(new long[] {key}, 0);
+    initial.add(state);
     if (log != null) {
-      log.append(new long[] {INITIAL_RECORD, key}, 2);
+      log.appendInitial(state);
     }
-    initial.add(states.number(new long[] {key}, 0));
   }
 
   /** Adds an initial state with a label. Either all initial states have a label, or none has. */
@@ -147,12 +135,6 @@ final class StateGraph implements AutoCloseable {
    *     the state
    */
   void add(long[] batch, int length) {
-    if (log != null && length > 0) {
-      long[] record = new long[1 + length];
-      record[0] = length;
-      System.arraycopy(batch, 0, record, 1, length);
-      log.append(record, record.length);
-    }
     KeyNumbering.View stateView = knownStates;
     KeyNumbering.View labelView = knownLabels;
     // The last item only keeps the JIT compiler from eliminating the prefetching.
@@ -172,6 +154,9 @@ final class StateGraph implements AutoCloseable {
       }
     }
     addRows(batch, items, count, newStates, newLabels);
+    if (log != null && count > 0) {
+      log.appendRows(items, count, knownStates.size(), knownLabels.size());
+    }
   }
 
   private long prefetch(KeyNumbering.View view, long[] batch, int length) {
@@ -202,6 +187,14 @@ final class StateGraph implements AutoCloseable {
     long start = SerialProfile.now();
     number(states, batch, items, newStates);
     number(labels, batch, items, newLabels);
+    if (log != null) {
+      log.appendNewKeys();
+    }
+    storeRows(items, count);
+    SerialProfile.add(SerialProfile.Part.GRAPH, start);
+  }
+
+  private void storeRows(int[] items, int count) {
     for (int at = 0; at < count; at += 1 + 2 * items[at]) {
       int state = items[at + 1 + 2 * STUTTERING];
       if (state >= addresses.length) {
@@ -212,7 +205,6 @@ final class StateGraph implements AutoCloseable {
     }
     knownStates = states.view();
     knownLabels = labels.view();
-    SerialProfile.add(SerialProfile.Part.GRAPH, start);
     if (states.bytes() + labels.bytes() + (long) Long.BYTES * addresses.length > tableBytes) {
       throw new OutOfMemoryError("the graph of states has outgrown its share of the heap");
     }

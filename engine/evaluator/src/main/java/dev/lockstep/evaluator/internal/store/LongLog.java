@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.store;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.LongBuffer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +21,8 @@ public final class LongLog implements AutoCloseable {
   private static final long MAX_RESIDENT_BYTES = 8 << 20;
 
   private final class Page {
-    final long[] numbers = new long[pageLength];
+    final ByteBuffer bytes = buffer(pageLength);
+    final LongBuffer numbers = bytes.asLongBuffer();
     final AtomicInteger filled = new AtomicInteger();
 
     /** The length of the prefix that is in the file. */
@@ -60,7 +62,7 @@ public final class LongLog implements AutoCloseable {
     Page last = new Page();
     last.written = (int) (length % pageLength);
     last.filled.set(last.written);
-    read(length - last.written, last.numbers, last.written);
+    file.read((length - last.written) * Long.BYTES, last.bytes.slice(0, last.written * Long.BYTES));
     pages.put(length / pageLength, last);
     size.set(length);
   }
@@ -76,6 +78,15 @@ public final class LongLog implements AutoCloseable {
     return start;
   }
 
+  /**
+   * Appends a header and the first {@code count} numbers of an array, with nothing between them.
+   */
+  public void appendRecord(long header, long[] numbers, int count) {
+    long start = size.getAndAdd(1L + count);
+    copy(start, new long[] {header}, 1);
+    copy(start + 1, numbers, count);
+  }
+
   /** Stores numbers at the indexes that another log has returned from {@link #append}. */
   void put(long start, long[] numbers, int count) {
     size.addAndGet(count);
@@ -88,7 +99,7 @@ public final class LongLog implements AutoCloseable {
       int offset = (int) ((start + from) % pageLength);
       int length = Math.min(count - from, pageLength - offset);
       Page page = pages.computeIfAbsent(index, absent -> new Page());
-      System.arraycopy(numbers, from, page.numbers, offset, length);
+      page.numbers.put(offset, numbers, from, length);
       if (page.filled.addAndGet(length) == pageLength && index >= residentPages) {
         write(index, page);
         pages.remove(index);
@@ -99,8 +110,7 @@ public final class LongLog implements AutoCloseable {
 
   private void write(long index, Page page) {
     int count = page.filled.get() - page.written;
-    ByteBuffer bytes = buffer(count);
-    bytes.asLongBuffer().put(page.numbers, page.written, count);
+    ByteBuffer bytes = page.bytes.slice(page.written * Long.BYTES, count * Long.BYTES);
     // The operating system lets only one thread at a time write to a file.
     long start = SerialProfile.now();
     file.write((index * pageLength + page.written) * Long.BYTES, bytes);
@@ -122,7 +132,7 @@ public final class LongLog implements AutoCloseable {
   long get(long index) {
     Page page = pages.get(index / pageLength);
     if (page != null) {
-      return page.numbers[(int) (index % pageLength)];
+      return page.numbers.get((int) (index % pageLength));
     }
     long[] number = new long[1];
     read(index, number, 1);
