@@ -104,7 +104,7 @@ final class SeededComparisonRunner {
               return findings;
             });
     String before = System.getProperty(EAGER_PROPERTY, "false");
-    System.setProperty(EAGER_PROPERTY, String.valueOf(seed % 2 == 0));
+    System.setProperty(EAGER_PROPERTY, String.valueOf(before.equals("true") || seed % 2 == 0));
     Thread.ofPlatform().daemon().stackSize(STACK_BYTES).start(task);
     try {
       task.get(MINUTES_PER_SEED, TimeUnit.MINUTES);

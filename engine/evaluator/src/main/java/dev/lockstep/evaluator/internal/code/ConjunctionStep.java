@@ -28,6 +28,9 @@ final class ConjunctionStep extends ActionStep {
   /** The index of the first of the final conjuncts that only keep distinct variables. */
   private final int firstKept;
 
+  /** The variables that the conjuncts from {@link #firstKept} on do not keep. */
+  private final int[] otherVariables;
+
   ConjunctionStep(List<Term> conjuncts, ActionStep next, ExpressionCompiler compiler) {
     this.conjuncts = conjuncts;
     this.targets = new int[conjuncts.size()];
@@ -40,6 +43,10 @@ final class ConjunctionStep extends ActionStep {
       nodes[i] = compiler.compile(conjunct.assigns() ? conjunct.operand(1) : conjunct);
     }
     this.firstKept = next instanceof FinalStep last ? firstKept(conjuncts, last) : targets.length;
+    this.otherVariables =
+        next instanceof FinalStep last
+            ? last.variablesNotKeptBy(conjuncts.subList(firstKept, targets.length))
+            : new int[0];
   }
 
   private static int firstKept(List<Term> conjuncts, FinalStep last) {
@@ -73,9 +80,10 @@ final class ConjunctionStep extends ActionStep {
         if (!nodes[done].test(frame)) {
           break;
         }
-      } else if (done == firstKept && areKeptUnassigned(frame)) {
-        ((FinalStep) next)
-            .runKeeping(frame, unassigned - Long.bitCount(assigned) - (targets.length - done));
+      } else if (done == firstKept
+          && unassigned - Long.bitCount(assigned) == targets.length - done
+          && ((FinalStep) next).runIfAssigned(frame, otherVariables)) {
+        // The other variables are assigned, so the unassigned ones were exactly the kept ones.
         break;
       } else if (frame[target] == null) {
         frame[target] = nodes[done].value(frame);
@@ -89,16 +97,6 @@ final class ConjunctionStep extends ActionStep {
       frame[targets[Long.numberOfTrailingZeros(assigned)]] = null;
     }
     return stops;
-  }
-
-  private boolean areKeptUnassigned(Value[] frame) {
-    for (int i = firstKept; i < targets.length; i++) {
-      if (frame[targets[i]] != null) {
-        return false;
-      }
-    }
-    // An initial predicate has no current state.
-    return frame[0] != null;
   }
 
   private boolean matchesAssignedValue(int index, Value[] frame) {

@@ -53,15 +53,37 @@ final class FinalStep extends ActionStep {
         && conjunct.operand(0).slot() == conjunct.operand(1).slot() + variables;
   }
 
-  /**
-   * Runs this step for a successor in which the variables with empty primed slots are unchanged.
-   */
-  void runKeeping(Value[] frame, int unassigned) {
-    if (collected != null || unassigned > 0) {
-      execute(frame, unassigned);
-    } else {
-      Objects.requireNonNull(sink).acceptChanges(frame, variables);
+  /** Returns the variables for which there is no conjunct that {@link #keeps} them. */
+  int[] variablesNotKeptBy(List<Term> keeping) {
+    boolean[] isKept = new boolean[variables];
+    for (Term conjunct : keeping) {
+      isKept[conjunct.operand(1).slot()] = true;
     }
+    int[] others = new int[variables - keeping.size()];
+    for (int i = 0, count = 0; i < variables; i++) {
+      if (!isKept[i]) {
+        others[count++] = i;
+      }
+    }
+    return others;
+  }
+
+  /**
+   * Runs this step for the successor in which only the given variables change. Returns false, and
+   * does nothing, if one of them has no next value or if the successor is an intermediate state.
+   */
+  boolean runIfAssigned(Value[] frame, int[] changed) {
+    // An initial predicate has no current state.
+    if (collected != null || frame[0] == null) {
+      return false;
+    }
+    for (int variable : changed) {
+      if (frame[variables + variable] == null) {
+        return false;
+      }
+    }
+    Objects.requireNonNull(sink).acceptChanges(frame, variables, changed);
+    return true;
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.lockstep.evaluator.internal.code;
 import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.Functions;
 import dev.lockstep.evaluator.internal.value.Value;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the argument of one function application, or one key of an {@code EXCEPT}, in the domains
@@ -12,8 +11,11 @@ import org.jspecify.annotations.Nullable;
 sealed class KeyFinder permits PathKey {
   private final boolean isConstant;
 
-  /** The {@link Value#keys} of the last function, or a value that is never the keys of one. */
-  private @Nullable Value lastKeys = Value.FALSE;
+  /**
+   * The hash of the {@link Value#keys} of the last function. Equal domains are different objects if
+   * their states were read from disk.
+   */
+  private long lastKeysHash;
 
   private int lastIndex;
 
@@ -23,12 +25,13 @@ sealed class KeyFinder permits PathKey {
 
   /** Returns the {@link Functions#indexOf index} of the key, which has the given value. */
   final int indexIn(Value function, Value key) {
-    if (function.keys() == lastKeys) {
+    Value keys = function.keys();
+    if (keys != null && keys.hash() == lastKeysHash) {
       return lastIndex;
     }
     int index = Functions.indexOf(function, key);
-    if (isConstant && function.keys() != null) {
-      lastKeys = function.keys();
+    if (isConstant && keys != null) {
+      lastKeysHash = keys.hash();
       lastIndex = index;
     }
     return index;

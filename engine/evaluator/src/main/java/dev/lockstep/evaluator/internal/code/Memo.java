@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * memo hashes only those parts of the slots that the expression depends on, which {@link
  * MemoInputFinder} finds. Such a key has more hits, but takes longer to compute.
  *
- * <p>The cache is a direct-mapped table, so a new entry replaces the entry that has the same index.
- * The memo reviews the size of the table after every n misses, where n is the number of entries in
- * the table. The table grows while misses are frequent, but only as far as the {@link WorkMeter
+ * <p>The cache is a two-way set-associative table: a key can be in either entry of a pair. The memo
+ * reviews the size of the table after every n misses, where n is the number of entries in the
+ * table. The table grows while misses are frequent, but only as far as the {@link WorkMeter
  * measured} work of a miss justifies. It shrinks if it is larger than the memory budget allows. If
  * the memo saves less work than it costs, it is paused for a while.
  */
@@ -56,6 +56,12 @@ final class Memo extends ExpressionNode {
 
   ExpressionNode node;
   private final int[] slots;
+
+  // The slots of a key that has one or two, or else -1. Most keys are that short, and these fields
+  // save the loop over the slots, whose end the processor would often mispredict.
+  private final int firstSlot;
+  private final int lastSlot;
+
   private int ownWork;
   private final int keyWork;
   private final WorkMeter meter;
@@ -99,6 +105,9 @@ final class Memo extends ExpressionNode {
       ExpressionCompiler compiler) {
     this.node = node;
     this.slots = slots;
+    boolean isShort = slots.length == 1 || slots.length == 2;
+    this.firstSlot = isShort ? slots[0] : -1;
+    this.lastSlot = isShort ? slots[slots.length - 1] : -1;
     this.ownWork = ownWork;
     this.meter = compiler.meter;
     this.compiler = compiler;
@@ -113,6 +122,8 @@ final class Memo extends ExpressionNode {
   private Memo(Memo coarse, MemoInput[] inputs) {
     this.node = coarse.node;
     this.slots = coarse.slots;
+    this.firstSlot = -1;
+    this.lastSlot = -1;
     this.ownWork = coarse.ownWork;
     this.meter = coarse.meter;
     this.compiler = coarse.compiler;
@@ -123,13 +134,22 @@ final class Memo extends ExpressionNode {
   }
 
   private long key(Value[] frame) {
+    return firstSlot >= 0
+        ? combine(hashOf(frame[firstSlot]), hashOf(frame[lastSlot]))
+        : longKey(frame);
+  }
+
+  private static long hashOf(@Nullable Value value) {
+    return value == null ? HASH_MULTIPLIER : value.hash();
+  }
+
+  private long longKey(Value[] frame) {
     if (inputs != null) {
       return key(inputs, frame);
     }
     long key = HASH_MULTIPLIER;
     for (int slot : slots) {
-      Value value = frame[slot];
-      key = combine(key, value == null ? 0 : value.hash());
+      key = combine(key, hashOf(frame[slot]));
     }
     return key;
   }
@@ -148,6 +168,11 @@ final class Memo extends ExpressionNode {
 
   private static int bucketOf(long key, long[] table) {
     return (int) (key >>> 32) & (table.length - 1);
+  }
+
+  /** Returns the other entry of a pair. A table of size 1 has no other entry. */
+  private int partnerOf(int bucket) {
+    return (bucket ^ 1) & (keys.length - 1);
   }
 
   /** Counts an evaluation, and returns whether it should use the cache. */
@@ -171,7 +196,11 @@ final class Memo extends ExpressionNode {
     int bucket = bucketOf(key, keys);
     long entry = keys[bucket];
     if ((entry & ~1L) != key) {
-      return miss(key, frame);
+      bucket = partnerOf(bucket);
+      entry = keys[bucket];
+      if ((entry & ~1L) != key) {
+        return miss(key, frame);
+      }
     }
     hits++;
     meter.work += LOOKUP_WORK + keyWork;
@@ -190,6 +219,12 @@ final class Memo extends ExpressionNode {
       review();
     }
     int bucket = bucketOf(key, keys);
+    if (keys[bucket] != 0) {
+      keys[partnerOf(bucket)] = keys[bucket];
+      if (!isBoolean) {
+        values[partnerOf(bucket)] = values[bucket];
+      }
+    }
     if (isBoolean) {
       keys[bucket] = value.asBoolean() ? key | 1 : key;
     } else {

@@ -1,5 +1,6 @@
 package dev.lockstep.evaluator.internal.code;
 
+import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
 
 /** A callback that receives the states that a {@link CompiledRelation} generates. */
@@ -13,12 +14,13 @@ public interface StateSink {
 
   /**
    * Receives a successor of the state in the first {@code variables} elements of {@code step}. The
-   * successor's variables follow, and are null where they are unchanged.
+   * successor's variables follow, but only those in {@code assigned} have a value. The others are
+   * unchanged.
    */
-  default void acceptChanges(Value[] step, int variables) {
-    Value[] state = new Value[variables];
-    for (int i = 0; i < variables; i++) {
-      state[i] = step[variables + i] == null ? step[i] : step[variables + i];
+  default void acceptChanges(Value[] step, int variables, int[] assigned) {
+    Value[] state = Sets.copy(step, variables);
+    for (int i : assigned) {
+      state[i] = step[variables + i];
     }
     accept(state, 0);
   }

@@ -111,7 +111,7 @@ final class StateBatch implements StateSink, Successors {
 
   /** {@inheritDoc} The state whose successor this is must be the base state. */
   @Override
-  public void acceptChanges(Value[] step, int count) {
+  public void acceptChanges(Value[] step, int count, int[] assigned) {
     if (size == fingerprints.length) {
       grow();
     }
@@ -119,9 +119,9 @@ final class StateBatch implements StateSink, Successors {
     System.arraycopy(step, 0, values, start, count);
     long hash = baseHash;
     long changed = 0;
-    for (int i = 0; i < count; i++) {
+    for (int i : assigned) {
       Value value = step[count + i];
-      if (value != null && !value.is(step[i])) {
+      if (!value.is(step[i])) {
         values[start + i] = value;
         hash += value.hashAt(i) - step[i].hashAt(i);
         changed |= bitOf(i);

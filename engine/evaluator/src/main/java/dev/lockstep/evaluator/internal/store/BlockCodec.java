@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.store;
 
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.evaluator.internal.value.ValueInterner;
 import java.io.DataInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,7 +53,16 @@ public final class BlockCodec {
   /** The values that have been read so far, by index. Used for reading. */
   private Value[] known = new Value[INITIAL_CAPACITY];
 
+  /** Lets the states of different blocks share their equal parts. */
+  private final ValueInterner interner;
+
   public BlockCodec(int variables, AtomTable atoms) {
+    this(variables, atoms, 0);
+  }
+
+  /** Creates a codec that keeps about {@code sharedBytes} bytes of values for later blocks. */
+  BlockCodec(int variables, AtomTable atoms, long sharedBytes) {
+    this.interner = new ValueInterner(sharedBytes);
     this.variables = variables;
     this.atoms = atoms;
   }
@@ -165,7 +175,8 @@ public final class BlockCodec {
     if ((head & 1) == 0) {
       return known[(int) (head >>> 1)];
     }
-    Value value = readContent((int) head & ((1 << TAG_BITS) - 1), (int) (head >>> TAG_BITS));
+    int tag = (int) head & ((1 << TAG_BITS) - 1);
+    Value value = interner.intern(readContent(tag, (int) (head >>> TAG_BITS)));
     if (count == known.length) {
       known = Sets.copy(known, 2 * count);
     }

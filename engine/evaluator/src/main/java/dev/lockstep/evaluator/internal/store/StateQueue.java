@@ -109,7 +109,7 @@ public final class StateQueue implements AutoCloseable {
 
   /** One thread's access point to the queue. It buffers added states until they fill a block. */
   public final class Handle {
-    private final BlockCodec codec = new BlockCodec(variables, atoms);
+    private final BlockCodec codec = new BlockCodec(variables, atoms, blockBytes / 2);
     private final long[] origins = new long[MAX_BLOCK_STATES];
     private Value[] values = new Value[variables];
     private long[] fingerprints = new long[1];

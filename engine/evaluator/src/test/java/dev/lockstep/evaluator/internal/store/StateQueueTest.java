@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.evaluator.internal.value.Sets;
 import dev.lockstep.evaluator.internal.value.Value;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +62,20 @@ class StateQueueTest {
       assertThat(log.pathTo(3456)).containsExactly(1L << 40, 3L, 34L, 345L, 3456L);
     }
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
+  void states_of_different_blocks_share_their_equal_values() throws IOException {
+    BlockCodec codec = new BlockCodec(1, new AtomTable(), 1 << 20);
+    Value pair = Value.sequence(TEXT, NAME);
+    byte[] bytes =
+        codec.encode(new StateBlock(new Value[] {pair}, new long[1], 0, 0, 1)).array().clone();
+
+    Value first = codec.read(new DataInputStream(new ByteArrayInputStream(bytes))).values()[0];
+    Value second = codec.read(new DataInputStream(new ByteArrayInputStream(bytes))).values()[0];
+
+    assertThat(first.hash()).isEqualTo(pair.hash());
+    assertThat(second).isSameAs(first);
   }
 
   @Test
