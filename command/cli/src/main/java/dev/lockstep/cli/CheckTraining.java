@@ -17,7 +17,8 @@ final class CheckTraining {
    * Runs a command and exits the JVM.
    *
    * @param arguments {@code holds}, {@code violated} or {@code symmetric}, to check such a model.
-   *     Any other arguments are a command, before which the classes for all operators are loaded
+   *     {@code operators} also loads the classes for all operators. Any other arguments are a
+   *     command, before which these classes are loaded too
    */
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
     switch (arguments[0]) {
@@ -26,6 +27,10 @@ final class CheckTraining {
       case "symmetric" -> check("Clears", "--workers=1", "--symmetry");
       // The second option is one that only picocli reads.
       case "violated" -> check("Rests", "--workers=2", "--color=never");
+      case "operators" -> {
+        TrainingRun.preload();
+        check("Rests", "--workers=1", "--format=json");
+      }
       default -> {
         TrainingRun.preload();
         Start.main(arguments);

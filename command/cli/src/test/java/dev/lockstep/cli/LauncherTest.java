@@ -168,6 +168,12 @@ class LauncherTest {
     assertThat(lockstep("tlc", "My").out()).contains(patched, "word -XX:+UseCondCardMark\n");
     assertThat(lockstep("check", "raft").out()).doesNotContain(patched);
     assertThat(lockstep("watch", "--spec", "My.tla").out()).doesNotContain(patched);
+
+    Files.writeString(root.resolve("target/lockstep/app/spec-25.0.1.jsa"), "classes");
+    Files.writeString(root.resolve("target/lockstep/app/top-25.0.1.jsa"), "classes");
+
+    assertThat(lockstep("check", "--spec", "My.tla").out()).contains("/spec-25.0.1.jsa\n");
+    assertThat(lockstep("check", "raft", "--model", "small").out()).contains("/top-25.0.1.jsa\n");
   }
 
   @Test

@@ -57,7 +57,7 @@ final class CheckProgress {
     if (isSimulation) {
       return "%s states of random behaviours, %s states/s".formatted(states, speed);
     }
-    return "%s states%s, %s distinct, %s queued, depth %d, %s states/s"
+    return "%s states%s, %s distinct, %s queued, depth %s, %s states/s"
         .formatted(
             states,
             progress.liveness() ? ", looking for endless runs" : "",

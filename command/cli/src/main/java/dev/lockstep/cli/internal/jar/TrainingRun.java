@@ -73,9 +73,9 @@ public final class TrainingRun {
                  /\\ phase[n] = "idle"
                  /\\ phase' = [phase EXCEPT ![n] = "sent"]
                  /\\ log' = Append(log, m) /\\ sent' = sent \\cup {m}
-                 /\\ UNCHANGED round
+                 /\\ Assert(round <= Max, "too late") /\\ UNCHANGED round
       Decide == /\\ \\E q \\in Quorum : \\A n \\in q : \\E m \\in sent : m.from = n
-                /\\ round' = CASE round < Max -> round + 1 [] OTHER -> CHOOSE r \\in 0 .. Max : r < 1
+                /\\ round' = CASE round < Max -> round + 1 [] OTHER -> 0
                 /\\ phase' = [n \\in DOMAIN phase |-> "idle"]
                 /\\ log' = SubSeq(log \\o log, 1, 0) /\\ sent' = sent \\ sent
       Next == Decide \\/ \\E n \\in Node : Send(n)
@@ -83,17 +83,20 @@ public final class TrainingRun {
       TypeOK == /\\ phase \\in [Node -> {"idle", "sent"}]
                 /\\ log \\in Seq(Message) /\\ sent \\subseteq Message /\\ Sum(log) \\in Nat
                 /\\ {log[i].from : i \\in 1 .. Len(log)} = {n \\in Node : phase[n] # "idle"}
+      Agreed == /\\ \\A m, n \\in sent : m.round = n.round
+                /\\ UNION {{m.from} : m \\in sent} \\subseteq Node
       Bounded == round <= Max
       Clears == [][round' # round => sent' = {}]_vars
       Moves == /\\ Clears
                /\\ []<>(log = <<>>)
                /\\ \\A n \\in Node : phase[n] = "sent" ~> phase[n] = "idle"
-      Rests == <>[](log = <<>>)
+      Rests == <>[](Len(log) = CHOOSE r \\in 0 .. Max : r < 1)
       ====
       """;
 
   private static final String PROTOCOL_CONFIG =
-      "SPECIFICATION Spec CONSTANTS Node = {a, b} Max = 2 INVARIANT TypeOK CONSTRAINT Bounded";
+      "SPECIFICATION Spec CONSTANTS Node = {a, b} Max = 2 INVARIANT TypeOK Agreed CONSTRAINT"
+          + " Bounded";
 
   private TrainingRun() {}
 

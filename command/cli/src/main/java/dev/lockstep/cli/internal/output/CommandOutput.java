@@ -399,7 +399,12 @@ public final class CommandOutput {
 
   /** Returns {@code number} with thousands separators, the same in every locale. */
   public static String number(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
+    // String.format would load the data of all locales, which a short check would notice.
+    StringBuilder text = new StringBuilder().append(number);
+    for (int at = text.length() - 3; at > (number < 0 ? 1 : 0); at -= 3) {
+      text.insert(at, ',');
+    }
+    return text.toString();
   }
 
   /** Returns a number with a noun whose plural ends in s: {@code 1 path}, {@code 2,000 paths}. */

@@ -27,5 +27,6 @@ class CommandOutputTest {
   void numbers_have_thousands_separators() {
     assertThat(CommandOutput.number(8013025)).isEqualTo("8,013,025");
     assertThat(CommandOutput.number(94)).isEqualTo("94");
+    assertThat(CommandOutput.number(-123_000)).isEqualTo("-123,000");
   }
 }

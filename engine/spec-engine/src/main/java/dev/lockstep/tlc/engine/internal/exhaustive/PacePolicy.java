@@ -36,8 +36,9 @@ final class PacePolicy {
     if (elapsed.compareTo(nextComparison) < 0 || isTooLate(elapsed)) {
       return false;
     }
-    nextComparison = elapsed.multipliedBy(2);
-    return elapsed.compareTo(SLOW_STATE.multipliedBy(expanded)) >= 0;
+    // Duration.multipliedBy would initialize BigDecimal, which a short check would notice.
+    nextComparison = elapsed.plus(elapsed);
+    return elapsed.toNanos() / SLOW_STATE.toNanos() >= expanded;
   }
 
   /** Returns whether a search has run too long to be given up. */
