@@ -8,6 +8,7 @@ import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -25,6 +26,9 @@ final class InfiniteSetNarrowing {
   static final String SUFFIX = "_narrowed";
 
   private static final int MAX_NUMBER = 5;
+
+  private static final Map<Operator, String> STANDARD_SETS =
+      Map.of(Operator.NAT, "Nat", Operator.INT, "Int", Operator.SEQ, "Seq");
 
   private final ModuleTree module;
   private final Set<String> overridden;
@@ -110,6 +114,9 @@ final class InfiniteSetNarrowing {
       case Term.Binder binder
           when binder.kind() == Term.Binder.Kind.FILTER || binder.kind() == Term.Binder.Kind.MAP ->
           TermBuilders.map(set, (i, part) -> i < binder.bounds().size() ? subset(part) : part);
+      case Term.Operation standard
+          when overridden.contains(STANDARD_SETS.getOrDefault(standard.operator(), "")) ->
+          set;
       case Term.Operation(Operator operator, List<Term> operands, Place place) ->
           switch (operator) {
             case NAT -> upTo(numeral(0, place), MAX_NUMBER);

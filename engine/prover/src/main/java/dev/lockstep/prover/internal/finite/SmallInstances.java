@@ -5,6 +5,7 @@ import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
@@ -24,6 +25,7 @@ public final class SmallInstances {
   private static final int DEFAULT_SIZE = 3;
 
   private final SmallModelConfig given;
+  private final List<Replacement> replacements;
   private final TheoremGroup group;
   private final ConstantSearch constants;
 
@@ -35,7 +37,10 @@ public final class SmallInstances {
       Map<String, String> overrides,
       SmtSolver solver)
       throws SpecException {
-    SmallModelConfig exact = SmallModelConfig.of(proof, source, overrides).exact();
+    SmallModelConfig whole = SmallModelConfig.of(proof, source, overrides);
+    this.replacements =
+        Replacement.allOf(whole.withOtherConstants(Configuration.of(source).otherConstants()));
+    SmallModelConfig exact = whole.exact();
     this.given =
         new SmallModelConfig(
             proof,
@@ -48,6 +53,14 @@ public final class SmallInstances {
             Optional.of(solver));
     this.group = TheoremGroup.of(proof).getFirst();
     this.constants = new ConstantSearch(obligations.system().now(), obligations.guesses(), solver);
+  }
+
+  /** Returns the configuration's replacements that are more than bounds of infinite sets. */
+  public SpecChanges specChanges() throws InterruptedException {
+    return replacements.isEmpty()
+        ? SpecChanges.NONE
+        : SpecChanges.among(
+            replacements, constants.complete(given, group.premises(), DEFAULT_SIZE), group);
   }
 
   /** Returns constants that satisfy the assumptions, with sets of this size where possible. */

@@ -14,6 +14,7 @@ import dev.lockstep.prover.internal.symbolic.SymbolicValue;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.SymbolicEvaluator;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.Term;
@@ -51,7 +52,9 @@ public final class SmallModel {
   private final List<KindGuess> guesses;
   private final Set<KindGuess> contradicted = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
-  private final List<String> ignoredReplacements = new ArrayList<>();
+  private final List<String> otherConstants;
+  private final List<Replacement> replacements;
+  private final Set<TheoremGroup> checkedWithReplacements = new HashSet<>();
   private final Map<List<Term>, SmallModelConfig> witnessed = new HashMap<>();
   private final SmtSolver solver;
   private final long seed;
@@ -78,17 +81,8 @@ public final class SmallModel {
     this.solver = solver;
     this.seed = seed;
     guesses.stream().filter(this::isContradictedByConfiguration).forEach(contradicted::add);
-    InfiniteSetNarrowing narrowing = new InfiniteSetNarrowing(proof.module(), Set.of());
-    for (String name : given.replacedDefinitions()) {
-      // Replacing an infinite set with a finite one merely bounds the small model, and needs no
-      // warning.
-      if (!narrowing.isInfinite(given.definition(name).orElseThrow().body())) {
-        ignoredReplacements.add(name);
-        warnings.add(
-            "The configuration replaces %s, but the theorems are about its definition in the module."
-                .formatted(name));
-      }
-    }
+    this.otherConstants = Configuration.of(source).otherConstants();
+    this.replacements = Replacement.allOf(given.withOtherConstants(otherConstants));
   }
 
   /**
@@ -132,11 +126,24 @@ public final class SmallModel {
   }
 
   /**
-   * Returns the definitions, other than infinite sets, that the configuration replaces. The proof
-   * is about their original text.
+   * Returns the configuration's replacements that are more than bounds of infinite sets. The proof
+   * is about the original text of these definitions.
    */
-  public List<String> ignoredReplacements() {
-    return List.copyOf(ignoredReplacements);
+  public SpecChanges specChanges() throws InterruptedException {
+    if (replacements.isEmpty()) {
+      return SpecChanges.NONE;
+    }
+    TheoremGroup group = TheoremGroup.of(proof).getFirst();
+    SmallModelConfig known = witnessed.get(group.premises());
+    return SpecChanges.among(
+        replacements,
+        known == null ? ofSize(given.exact(), group, DEFAULT_SIZE) : Optional.of(known),
+        group);
+  }
+
+  /** Returns the names or entries of all replacements in the configuration, including bounds. */
+  public List<String> replacements() {
+    return replacements.stream().map(Replacement::label).toList();
   }
 
   /**
@@ -149,7 +156,13 @@ public final class SmallModel {
       SmallModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
       new TheoremCrossCheck(group, seed, warnings::add)
           .run(smaller(config, group).orElse(config), given)
-          .ifPresent(checks::add);
+          .ifPresent(
+              check -> {
+                checks.add(check);
+                if (!check.replaced().isEmpty() && otherConstants.isEmpty()) {
+                  checkedWithReplacements.add(group);
+                }
+              });
     }
     return checks;
   }
@@ -158,25 +171,33 @@ public final class SmallModel {
    * Searches for a run that violates a theorem once the configuration's replacements are applied.
    * This uses the same constants as {@link #modelChecks}.
    *
-   * @param otherConstants the configuration's assignments for single modules or arguments
+   * @param changes the result of {@link #specChanges}
    */
-  public Optional<ProofCounterexample> violationAsConfigured(List<String> otherConstants)
+  public Optional<ProofCounterexample> violationAsConfigured(SpecChanges changes)
       throws InterruptedException {
-    for (TheoremGroup group : TheoremGroup.of(proof)) {
+    for (TheoremGroup written : TheoremGroup.of(proof)) {
+      TheoremGroup group = written.withReplaced(given.replacedDefinitions());
+      if (replacements.isEmpty() || checkedWithReplacements.contains(group)) {
+        continue;
+      }
       SmallModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
-      Optional<ProofCounterexample> found =
-          new TheoremCrossCheck(
-                  group.withReplaced(given.replacedDefinitions()), seed, warnings::add)
-              .violationIn(
-                  smaller(config, group)
-                      .orElse(config)
-                      .withDefinitionsOf(given)
-                      .withOtherConstants(otherConstants));
+      Optional<SmallModelConfig> smaller = smaller(config, written);
+      Optional<ProofCounterexample> found = violationWithReplacements(smaller.orElse(config), group);
+      if (found.isPresent() && smaller.isPresent() && changes.labels().isEmpty()) {
+        // Smaller constants may have made a bound such as 0..Max too tight for the spec.
+        found = violationWithReplacements(config, group);
+      }
       if (found.isPresent()) {
         return found;
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<ProofCounterexample> violationWithReplacements(
+      SmallModelConfig exact, TheoremGroup group) throws InterruptedException {
+    return new TheoremCrossCheck(group, seed, warnings::add)
+        .violationIn(exact.withDefinitionsOf(given).withOtherConstants(otherConstants));
   }
 
   /**

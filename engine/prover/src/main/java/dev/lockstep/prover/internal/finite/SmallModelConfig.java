@@ -11,6 +11,7 @@ import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -205,6 +206,13 @@ record SmallModelConfig(
         .collect(Collectors.toSet());
   }
 
+  /** Returns the {@link #names}, and those of the definitions replaced in a single module. */
+  Set<String> overriddenNames() {
+    Set<String> all = new HashSet<>(names());
+    Replacement.allOf(this).forEach(one -> one.originals().forEach(old -> all.add(old.name())));
+    return all;
+  }
+
   Optional<Definition> definition(String name) {
     return Optional.ofNullable(proof.module().definitions().get(name));
   }
@@ -243,7 +251,7 @@ record SmallModelConfig(
     return proof.module().constants().contains(name);
   }
 
-  private static boolean isModelValue(Definition definition) {
+  static boolean isModelValue(Definition definition) {
     return definition.parameters().isEmpty()
         && definition.body() instanceof Term.Operation body
         && body.operator() == Operator.CHOOSE_OUTSIDE;

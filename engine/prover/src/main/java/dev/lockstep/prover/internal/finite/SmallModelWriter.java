@@ -14,6 +14,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,10 +29,25 @@ final class SmallModelWriter {
 
   private final ModuleTree module;
   private final StringBuilder definitions = new StringBuilder();
+  private final Set<String> taken;
+  private final String integers;
+  private final String sequences;
+  private final String finiteSets;
   private int names;
 
   SmallModelWriter(ModuleTree module) {
     this.module = module;
+    this.taken = TermSyntax.declaredNames(module);
+    this.integers = unusedName("Small_I");
+    this.sequences = unusedName("Small_S");
+    this.finiteSets = unusedName("Small_F");
+  }
+
+  /** Appends underscores to a name until the proof uses it neither alone nor after {@code MC}. */
+  String unusedName(String wanted) {
+    return taken.contains(wanted) || taken.contains("MC" + wanted)
+        ? unusedName(wanted + "_")
+        : wanted;
   }
 
   /** Adds a definition with a fresh name, and returns that name. */
@@ -50,12 +66,12 @@ final class SmallModelWriter {
     return """
     ---- MODULE %s ----
     EXTENDS %s
-    Small_I == INSTANCE Integers
-    Small_S == INSTANCE Sequences
-    Small_F == INSTANCE FiniteSets
+    %s == INSTANCE Integers
+    %s == INSTANCE Sequences
+    %s == INSTANCE FiniteSets
     %s====
     """
-        .formatted(NAME, module.name(), definitions);
+        .formatted(NAME, module.name(), integers, sequences, finiteSets, definitions);
   }
 
   String format(Term term) {
@@ -108,7 +124,7 @@ final class SmallModelWriter {
               applied(self, arguments));
     }
     if (name.matches("\\w+" + InfiniteSetNarrowing.SUFFIX)) {
-      String copy = name + names++;
+      String copy = unusedName(name + names++);
       define(applied(copy, parameters), format(definition.body()));
       return applied(copy, arguments);
     }
@@ -118,7 +134,7 @@ final class SmallModelWriter {
             applied(local, parameters), format(definition.body()), applied(local, arguments));
   }
 
-  private static String binder(Term.Binder binder, List<String> parts) {
+  private String binder(Term.Binder binder, List<String> parts) {
     List<String> each = new ArrayList<>();
     for (Term.Bound bound : binder.bounds()) {
       String names = names(bound.names());
@@ -152,19 +168,19 @@ final class SmallModelWriter {
           "CASE "
               + pairs(x, key -> key + " -> ", " [] ")
               + (x.size() % 2 == 1 ? " [] OTHER -> " + x.getLast() : "");
-      case PLUS -> applied("Small_I!+", x);
-      case MINUS -> applied("Small_I!-", x);
-      case NEGATE -> applied("Small_I!-", List.of("0", x.getFirst()));
-      case TIMES -> applied("Small_I!*", x);
-      case DIV -> applied("Small_I!\\div", x);
-      case MOD -> applied("Small_I!%", x);
-      case LESS -> applied("Small_I!<", x);
-      case AT_MOST -> applied("Small_I!\\leq", x);
-      case GREATER -> applied("Small_I!>", x);
-      case AT_LEAST -> applied("Small_I!\\geq", x);
-      case RANGE -> applied("Small_I!..", x);
-      case NAT -> "Small_I!Nat";
-      case INT -> "Small_I!Int";
+      case PLUS -> applied(integers + "!+", x);
+      case MINUS -> applied(integers + "!-", x);
+      case NEGATE -> applied(integers + "!-", List.of("0", x.getFirst()));
+      case TIMES -> applied(integers + "!*", x);
+      case DIV -> applied(integers + "!\\div", x);
+      case MOD -> applied(integers + "!%", x);
+      case LESS -> applied(integers + "!<", x);
+      case AT_MOST -> applied(integers + "!\\leq", x);
+      case GREATER -> applied(integers + "!>", x);
+      case AT_LEAST -> applied(integers + "!\\geq", x);
+      case RANGE -> applied(integers + "!..", x);
+      case NAT -> integers + "!Nat";
+      case INT -> integers + "!Int";
       case SET -> "{" + String.join(", ", x) + "}";
       case IN -> String.join(" \\in ", x);
       case NOT_IN -> String.join(" \\notin ", x);
@@ -174,22 +190,22 @@ final class SmallModelWriter {
       case SET_MINUS -> String.join(" \\ ", x);
       case POWER_SET -> applied("SUBSET", x);
       case PRODUCT -> String.join(" \\X ", x);
-      case CARDINALITY -> applied("Small_F!Cardinality", x);
-      case IS_FINITE_SET -> applied("Small_F!IsFiniteSet", x);
+      case CARDINALITY -> applied(finiteSets + "!Cardinality", x);
+      case IS_FINITE_SET -> applied(finiteSets + "!IsFiniteSet", x);
       case CHOOSE_OUTSIDE -> "CHOOSE %1$s : %1$s \\notin %2$s".formatted(freshName(), x.getFirst());
       case APPLY -> x.get(0) + "[" + x.get(1) + "]";
       case FUNCTION_SET -> "[" + String.join(" -> ", x) + "]";
       case RECORD -> "[" + pairs(x, key -> key.replace("\"", "") + " |-> ", ", ") + "]";
       case RECORD_SET -> "[" + pairs(x, key -> key.replace("\"", "") + " : ", ", ") + "]";
       case TUPLE -> "<<" + String.join(", ", x) + ">>";
-      case SEQ -> applied("Small_S!Seq", x);
-      case LEN -> applied("Small_S!Len", x);
-      case APPEND -> applied("Small_S!Append", x);
-      case CONCAT -> applied("Small_S!\\o", x);
-      case HEAD -> applied("Small_S!Head", x);
-      case TAIL -> applied("Small_S!Tail", x);
-      case SUB_SEQ -> applied("Small_S!SubSeq", x);
-      case SELECT_SEQ -> applied("Small_S!SelectSeq", x);
+      case SEQ -> applied(sequences + "!Seq", x);
+      case LEN -> applied(sequences + "!Len", x);
+      case APPEND -> applied(sequences + "!Append", x);
+      case CONCAT -> applied(sequences + "!\\o", x);
+      case HEAD -> applied(sequences + "!Head", x);
+      case TAIL -> applied(sequences + "!Tail", x);
+      case SUB_SEQ -> applied(sequences + "!SubSeq", x);
+      case SELECT_SEQ -> applied(sequences + "!SelectSeq", x);
       case FOLD_LEFT, FOLD_RIGHT -> fold(operation, x.get(1), x.get(3));
       case FOLD_SEQUENCE -> sequenceFold((Term.Lambda) operation.operands().getFirst(), x);
       case RECURSION -> throw new IllegalArgumentException("a recursion is written by its call");
@@ -224,7 +240,7 @@ final class SmallModelWriter {
 
   private String sequenceFold(Term.Lambda step, List<String> operands) {
     return ("LET RECURSIVE %1$s(_, _) %1$s(%2$s, %4$s) == IF %2$s = <<>> THEN %4$s"
-            + " ELSE LET %3$s == Small_S!Head(%2$s) IN %1$s(Small_S!Tail(%2$s), %5$s)"
+            + " ELSE LET %3$s == %8$s!Head(%2$s) IN %1$s(%8$s!Tail(%2$s), %5$s)"
             + " IN %1$s(%7$s, %6$s)")
         .formatted(
             freshName(),
@@ -233,7 +249,8 @@ final class SmallModelWriter {
             name(step.parameters().getLast()),
             format(step.body()),
             operands.get(1),
-            operands.getLast());
+            operands.getLast(),
+            sequences);
   }
 
   private static String pairs(List<String> parts, UnaryOperator<String> key, String separator) {
@@ -247,14 +264,14 @@ final class SmallModelWriter {
   }
 
   private String freshName() {
-    return "Small_" + names++;
+    return unusedName("Small_" + names++);
   }
 
-  private static String names(List<Parameter> parameters) {
-    return parameters.stream().map(SmallModelWriter::name).collect(Collectors.joining(", "));
+  private String names(List<Parameter> parameters) {
+    return parameters.stream().map(this::name).collect(Collectors.joining(", "));
   }
 
-  private static String name(Parameter parameter) {
-    return "small_" + parameter.id();
+  private String name(Parameter parameter) {
+    return unusedName("small_" + parameter.id());
   }
 }

@@ -58,15 +58,9 @@ final class TheoremCrossCheck {
         && !attempt.errors().isEmpty()
         && !given.replacedDefinitions().isEmpty()) {
       Attempt replaced = attempt(exact.withDefinitionsOf(given));
-      if (replaced.violation().isPresent()) {
-        // The replacements make this a run of a different spec, so it does not contradict the
-        // proof.
-        warnings.accept(
-            "%s is false in the small model if the configuration replaces %s."
-                .formatted(
-                    replaced.violation().get().claim(),
-                    String.join(", ", given.replacedDefinitions())));
-      } else if (replaced.check().isPresent()) {
+      // A violation with the replacements is a run of a different spec, so it does not contradict
+      // the proof. SmallModel.violationAsConfigured reports it.
+      if (replaced.violation().isEmpty() && replaced.check().isPresent()) {
         attempt = replaced;
       }
     }
@@ -90,7 +84,7 @@ final class TheoremCrossCheck {
 
   /** Formats an error on one line, and removes the name of the generated definition. */
   private static String readable(String error) {
-    return error.strip().replaceAll("\\s+", " ").replaceFirst("cannot evaluate Small_\\d+: ", "");
+    return error.strip().replaceAll("\\s+", " ").replaceFirst("cannot evaluate Small_\\d+_*: ", "");
   }
 
   private Attempt attempt(SmallModelConfig config) throws InterruptedException {

@@ -4,8 +4,8 @@ import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.proof.Theorem;
+import dev.lockstep.prover.internal.translation.FairnessAnalysis;
 import dev.lockstep.prover.internal.translation.TermSyntax;
-import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
@@ -69,7 +69,7 @@ record TheoremGroup(
       Term inner =
           TermSyntax.is(conjunct, Operator.ALWAYS) ? TermSyntax.operand(conjunct, 0) : conjunct;
       if (TermSyntax.isTemporal(inner)) {
-        complete &= isFairness(conjunct, relations.getFirst());
+        complete &= FairnessAnalysis.isFairnessOf(conjunct, relations.getFirst(), proof.module());
       } else if (!TermSyntax.is(inner, Operator.STEP_OR_STUTTER)
           || relations.stream()
               .map(TermSyntax::unfold)
@@ -139,52 +139,5 @@ record TheoremGroup(
             .flatMap(part -> temporalConjuncts(part).stream())
             .toList()
         : List.of(formula);
-  }
-
-  /**
-   * Returns whether a formula consists only of fairness conditions on actions of the next-state
-   * relation. Such conditions exclude no finite run.
-   */
-  private static boolean isFairness(Term formula, Term next) {
-    return switch (formula) {
-      case Term.Call call -> isFairness(call.definition().body(), next);
-      case Term.Binder binder ->
-          binder.kind() == Term.Binder.Kind.FORALL && isFairness(binder.body(), next);
-      case Term.Operation operation ->
-          switch (operation.operator()) {
-            case AND -> operation.operands().stream().allMatch(part -> isFairness(part, next));
-            case WEAK_FAIRNESS, STRONG_FAIRNESS -> isActionOf(operation.operands().get(1), next);
-            default -> false;
-          };
-      default -> false;
-    };
-  }
-
-  private static boolean isActionOf(Term action, Term next) {
-    return switch (action) {
-      case Term.Call call ->
-          hasAlternative(next, call.definition()) || isActionOf(call.definition().body(), next);
-      case Term.Binder binder ->
-          binder.kind() == Term.Binder.Kind.EXISTS && isActionOf(binder.body(), next);
-      case Term.Operation operation ->
-          switch (operation.operator()) {
-            case AND -> operation.operands().stream().anyMatch(part -> isActionOf(part, next));
-            case OR -> operation.operands().stream().allMatch(part -> isActionOf(part, next));
-            default -> false;
-          };
-      default -> false;
-    };
-  }
-
-  private static boolean hasAlternative(Term next, Definition action) {
-    return switch (next) {
-      case Term.Call call ->
-          call.definition().equals(action) || hasAlternative(call.definition().body(), action);
-      case Term.Binder binder ->
-          binder.kind() == Term.Binder.Kind.EXISTS && hasAlternative(binder.body(), action);
-      default ->
-          TermSyntax.is(next, Operator.OR)
-              && TermSyntax.parts(next).stream().anyMatch(part -> hasAlternative(part, action));
-    };
   }
 }

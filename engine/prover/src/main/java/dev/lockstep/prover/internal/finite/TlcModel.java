@@ -77,7 +77,7 @@ final class TlcModel implements AutoCloseable {
     this.limit = limit;
     this.solver = config.solver();
     this.choices = config.choiceConditions();
-    InfiniteSetNarrowing narrowing = new InfiniteSetNarrowing(proof.module(), config.names());
+    InfiniteSetNarrowing narrowing = new InfiniteSetNarrowing(proof.module(), config.overriddenNames());
     List<Specification> parts = new ArrayList<>(List.of(proof.specifications().getFirst()));
     proof.specifications().stream()
         .skip(1)
@@ -243,15 +243,15 @@ final class TlcModel implements AutoCloseable {
         && TermSyntax.isAction(first)) {
       conjuncts.addAll(0, TermSyntax.parts(TermSyntax.unfold(conjuncts.removeFirst())));
     }
-    text.define(NEXT, text.format(conjuncts.removeFirst()));
+    String relation = text.define(text.unusedName(NEXT), text.format(conjuncts.removeFirst()));
     List<String> rest =
         Stream.concat(
                 conjuncts.stream().map(text::format),
                 otherVariables().map(name -> name + "' = FALSE"))
             .toList();
     return rest.isEmpty()
-        ? NEXT
-        : text.define("MC" + NEXT, NEXT + " /\\ " + String.join(" /\\ ", rest));
+        ? relation
+        : text.define("MC" + relation, relation + " /\\ " + String.join(" /\\ ", rest));
   }
 
   private void define(SmallModelWriter text, Term term, UnaryOperator<Term> change) {
@@ -444,17 +444,27 @@ final class TlcModel implements AutoCloseable {
         step ->
             states.add(
                 toCounterexampleState(
-                    new ActionCall(originalName(step.action().name()), step.action().arguments())
+                    new ActionCall(displayName(step.action().name()), step.action().arguments())
                         .toString(),
                     step.target())));
     return new ProofCounterexample(claim.name(), constants(), states);
   }
 
+  /** Returns the name of an action in a run. An undivided relation appears under its own name. */
+  private String displayName(String action) {
+    String name = originalName(action);
+    return name.equals("Next")
+            && actions().size() == 1
+            && proof.specifications().getFirst().next() instanceof Term.Call relation
+        ? relation.definition().name()
+        : name;
+  }
+
   /** Returns the name that the spec uses for one of the {@link #actions}. */
   static String originalName(String action) {
     return action
-        .replaceFirst(InfiniteSetNarrowing.SUFFIX + "\\d+$", "")
-        .replaceFirst("^(MC)?Small_(Next|\\d+)$", "Next");
+        .replaceFirst(InfiniteSetNarrowing.SUFFIX + "\\d+_*$", "")
+        .replaceFirst("^(MC)?Small_(Next|\\d+)_*$", "Next");
   }
 
   private ProofCounterexample.State toCounterexampleState(String action, SpecState state) {

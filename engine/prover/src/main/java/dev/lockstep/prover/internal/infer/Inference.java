@@ -6,6 +6,7 @@ import dev.lockstep.prover.internal.concrete.Instance;
 import dev.lockstep.prover.internal.concrete.State;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.finite.SmallInstances;
+import dev.lockstep.prover.internal.finite.SpecChanges;
 import dev.lockstep.prover.internal.formula.Formula;
 import dev.lockstep.prover.internal.lemma.LemmaSearch;
 import dev.lockstep.prover.internal.lemma.Vocabulary;
@@ -206,20 +207,29 @@ final class Inference {
     return !isViolated(reachable);
   }
 
-  private boolean isViolated(ReachableStates states) {
+  private boolean isViolated(ReachableStates states) throws InterruptedException {
     Optional<List<State>> run = states.violation(goals);
     if (run.isPresent()) {
       Map<String, TlaValue> constants = run.get().getFirst().instance().constants();
+      SpecChanges changes = small.specChanges();
       small
           .confirm(constants, run.get().stream().map(spec::values).toList())
           .ifPresentOrElse(
-              report::setViolation,
+              found -> reportViolation(found, changes),
               () ->
                   report.note(
                       "A goal seems false or undefined in a run with the constants %s, but TLC does not confirm a violation. An ASSUME may be missing; lockstep check may say more."
                           .formatted(constants)));
     }
     return run.isPresent();
+  }
+
+  private void reportViolation(ProofCounterexample run, SpecChanges changes) {
+    if (goal.isOfTheorems() || changes.labels().isEmpty()) {
+      report.setViolation(run);
+    } else {
+      report.note(changes.explanation(run));
+    }
   }
 
   private ProofModule moduleOf(CandidateInvariant invariant) {
@@ -256,6 +266,10 @@ final class Inference {
     show(invariant, Optional.empty());
     InferenceResult.Checked checked = checker.check(moduleOf(invariant), quick);
     report.setChecked(checked);
+    report.setHints(
+        checked.result().open().isEmpty()
+            ? List.of()
+            : AssumptionHints.of(invariant.types().invariant(), module, assumptions));
     return checked.result();
   }
 

@@ -43,7 +43,7 @@ record InferenceGoal(
     if (invariants.isEmpty()) {
       return ofTheorems(module);
     }
-    DefaultSpec spec = DefaultSpec.of(module, config);
+    DefaultSpec spec = DefaultSpec.forInvariants(module, config);
     var unusedCheck = spec.theorem(module, invariants);
     return new InferenceGoal(
         spec.text(),

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The results of an inference so far. A stopped run is reported while it may still be writing. */
 final class InferenceReport {
@@ -15,6 +16,7 @@ final class InferenceReport {
   private Optional<InferenceResult.Checked> checked = Optional.empty();
   private Optional<ProofCounterexample> violation = Optional.empty();
   private Optional<ProofCounterexample> open = Optional.empty();
+  private List<String> hints = List.of();
   private final List<String> notes = new ArrayList<>();
 
   synchronized void setGoals(List<String> names) {
@@ -34,9 +36,15 @@ final class InferenceReport {
 
   synchronized void setViolation(ProofCounterexample run) {
     violation = Optional.of(run);
+    hints = List.of();
     lemmas = List.of();
     open = Optional.empty();
     checked = Optional.empty();
+  }
+
+  /** Records the advice about the latest check, in place of any earlier advice. */
+  synchronized void setHints(List<String> sentences) {
+    hints = sentences;
   }
 
   synchronized void note(String sentence) {
@@ -49,6 +57,6 @@ final class InferenceReport {
     Verdict verdict =
         violation.isPresent() ? Verdict.VIOLATED : proved ? Verdict.HOLDS : Verdict.INCONCLUSIVE;
     return new InferenceResult(
-        verdict, goals, lemmas, checked, violation, open, List.copyOf(notes), elapsed);
+        verdict, goals, lemmas, checked, violation, open, Stream.concat(notes.stream(), hints.stream()).toList(), elapsed);
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.infer;
 
+import dev.lockstep.prover.internal.run.InferenceOrigin;
 import dev.lockstep.prover.internal.run.ObligationRunner;
 import dev.lockstep.prover.internal.run.ProofResult;
 import dev.lockstep.prover.internal.run.ProofRun;
@@ -88,14 +89,21 @@ final class ModuleChecker {
     ObligationRunner runner =
         new ObligationRunner(
             solving.solver(), quick ? 1 : solving.effort(), solving.seed(), solving.jobs(), 1);
-    // In the catalog, the protocol's models check the theorems that inference leaves out.
-    Optional<String> asked =
-        module.goal().isOfTheorems() && base.protocolSpec().isEmpty()
-            ? Optional.of(base.spec().module())
-            : Optional.empty();
-    boolean named = !base.invariants().isEmpty() && base.protocolSpec().isEmpty();
-    ProofResult result =
-        new ProofRun(source, runner, listener).ofInferredProof(asked, named).result();
+    InferenceOrigin origin =
+        new InferenceOrigin(base.spec().module(), module.goal().spec(), sourceOf(module.goal()));
+    ProofResult result = new ProofRun(source, runner, listener).ofInferredProof(origin).result();
     return new InferenceResult.Checked(name, module.text(name), result);
+  }
+
+  private InferenceOrigin.Goal sourceOf(InferenceGoal goal) {
+    if (base.protocolSpec().isPresent()) {
+      return InferenceOrigin.Goal.PROTOCOL;
+    }
+    if (goal.isOfTheorems()) {
+      return InferenceOrigin.Goal.THEOREMS;
+    }
+    return base.invariants().isEmpty()
+        ? InferenceOrigin.Goal.CONFIGURED_INVARIANTS
+        : InferenceOrigin.Goal.NAMED_INVARIANTS;
   }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.prover.internal.concrete.Action;
 import dev.lockstep.prover.internal.formula.Formula;
 import dev.lockstep.prover.internal.formula.FormulaPrinter;
 import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,11 +35,7 @@ final class ProofModule {
   ProofModule(ModuleTree base, InferenceGoal goal, List<Formula> types, List<Property> lemmas) {
     this.base = base;
     this.goal = goal;
-    taken.addAll(base.constants());
-    taken.addAll(base.variables());
-    taken.addAll(base.definitions().keySet());
-    Stream.concat(base.assumptions().stream(), base.theorems().stream())
-        .forEach(statement -> taken.add(statement.name()));
+    taken.addAll(TermSyntax.declaredNames(base));
     FormulaPrinter printer = new FormulaPrinter(taken);
     if (!types.isEmpty()) {
       definitions.add(

@@ -8,9 +8,13 @@ import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The spec of a module, for claims that do not name one.
@@ -42,12 +46,7 @@ public record DefaultSpec(Term formula, String text) {
     if (module.definitions().keySet().containsAll(List.of("Init", "Next"))) {
       return composed(module, "Init", "Next");
     }
-    List<String> specs =
-        module.definitions().entrySet().stream()
-            .filter(one -> !one.getKey().contains("!") && one.getValue().parameters().isEmpty())
-            .filter(one -> Specification.of(Terms.call(one.getValue())).isPresent())
-            .map(Map.Entry::getKey)
-            .toList();
+    List<String> specs = List.copyOf(definedSpecs(module).keySet());
     if (specs.size() == 1) {
       return named(module, specs.getFirst());
     }
@@ -55,6 +54,87 @@ public record DefaultSpec(Term formula, String text) {
         start(module),
         "this module defines neither Spec, nor Init and Next. Name the spec in a configuration,"
             + " with SPECIFICATION, or with INIT and NEXT.");
+  }
+
+  /**
+   * Returns the spec for which invariants are proved. This is the result of {@link #of}, unless
+   * that spec is merely inherited and an extending module has another. The theorems of the
+   * extending modules then decide.
+   *
+   * @throws TranslationException if there is no spec, or if the choice is ambiguous
+   */
+  public static DefaultSpec forInvariants(ModuleTree module, Configuration config) {
+    DefaultSpec usual = of(module, config);
+    String home = usual.formula.place().module();
+    if (home.equals(module.name())
+        || Stream.of("SPECIFICATION", "INIT", "NEXT")
+            .anyMatch(keyword -> !config.names(keyword).isEmpty())) {
+      return usual;
+    }
+    Specification inherited = Specification.of(usual.formula).orElseThrow();
+    Set<String> extending = modulesAfter(home, module);
+    Map<String, Specification> defined = definedSpecs(module);
+    List<Specification> stated =
+        module.theorems().stream()
+            .filter(theorem -> extending.contains(theorem.place().module()))
+            .flatMap(theorem -> StatementParts.of(theorem).stream())
+            .flatMap(part -> specOf(part).stream())
+            .toList();
+    List<Specification> candidates =
+        stated.isEmpty()
+            ? defined.values().stream().filter(one -> extending.contains(one.module())).toList()
+            : stated;
+    if (candidates.stream().allMatch(inherited::isSameAs)) {
+      return usual;
+    }
+    for (Map.Entry<String, Specification> one : defined.entrySet()) {
+      if (!stated.isEmpty() && stated.stream().allMatch(one.getValue()::isSameAs)) {
+        return named(module, one.getKey());
+      }
+    }
+    throw new TranslationException(
+        start(module),
+        ("this module inherits %s from %s, but also has the spec %s. Name the spec in a"
+                + " configuration, with SPECIFICATION, or with INIT and NEXT.")
+            .formatted(
+                usual.text,
+                home,
+                candidates.stream()
+                    .filter(one -> !inherited.isSameAs(one))
+                    .findFirst()
+                    .orElseThrow()
+                    .name()));
+  }
+
+  /** Returns the root module, and the modules whose definitions follow those of the given one. */
+  private static Set<String> modulesAfter(String first, ModuleTree module) {
+    Stream<String> later =
+        module.definitions().entrySet().stream()
+            .filter(one -> !one.getKey().contains("!"))
+            .map(one -> one.getValue().body().place().module())
+            .distinct()
+            .dropWhile(name -> !name.equals(first))
+            .skip(1);
+    return Stream.concat(later, Stream.of(module.name())).collect(Collectors.toSet());
+  }
+
+  private static Map<String, Specification> definedSpecs(ModuleTree module) {
+    Map<String, Specification> specs = new LinkedHashMap<>();
+    for (Map.Entry<String, Definition> one : module.definitions().entrySet()) {
+      if (!one.getKey().contains("!") && one.getValue().parameters().isEmpty()) {
+        Specification.of(Terms.call(one.getValue()))
+            .ifPresent(spec -> specs.put(one.getKey(), spec));
+      }
+    }
+    return specs;
+  }
+
+  private static Optional<Specification> specOf(ModuleTree.Statement statement) {
+    try {
+      return Optional.of(Theorem.of(statement).specifications().getFirst());
+    } catch (TranslationException notAboutSafety) {
+      return Optional.empty();
+    }
   }
 
   private static DefaultSpec named(ModuleTree module, String name) {

@@ -94,13 +94,12 @@ public record Proof(
   }
 
   /**
-   * Returns a proof without invariants, whose side lemmas are the module's own lemmas from which
+   * Returns a proof without invariants, whose side lemmas are the lemmas of any module from which
    * this proof derives invariants. This proof establishes them only for the reachable states.
    */
   public Proof ofUsedLemmas() {
     List<SideLemma> used =
         module.theorems().stream()
-            .filter(statement -> ProofOutline.isOwn(module, statement))
             .flatMap(statement -> StatementParts.of(statement).stream())
             .filter(ProofOutline::isAboutOneState)
             .filter(this::usesLemma)

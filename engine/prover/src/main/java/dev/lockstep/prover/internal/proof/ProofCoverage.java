@@ -99,7 +99,7 @@ public final class ProofCoverage {
     }
     try {
       Theorem other = Theorem.of(statement);
-      return other.specifications().stream().anyMatch(this::implementsSpec)
+      return hasProvedSpecs(other)
           && isStated(
               other.claims().stream().flatMap(ProofCoverage::parts).toList(), other::assumesAllOf);
     } catch (TranslationException notProvable) {
@@ -108,12 +108,27 @@ public final class ProofCoverage {
   }
 
   private boolean isProvedSpec(Term formula) {
-    return Specification.of(formula).filter(this::implementsSpec).isPresent();
+    return Specification.of(formula).filter(other -> implies(other, spec)).isPresent();
   }
 
-  private boolean implementsSpec(Specification other) {
-    return isStronger(other.init(), spec.init())
-        && isStronger(List.of(other.next()), List.of(spec.next()));
+  /** Returns whether a theorem assumes the spec, and the histories if it uses their variables. */
+  private boolean hasProvedSpecs(Theorem other) {
+    List<String> own = TermSyntax.variablesIn(spec.subscript());
+    boolean usesHistory =
+        proof.variables().stream()
+            .filter(name -> !own.contains(name))
+            .anyMatch(name -> TermSyntax.mentions(other.statement().formula(), name));
+    List<Specification> needed = usesHistory ? proof.specifications() : List.of(spec);
+    return needed.stream()
+        .allMatch(part -> other.specifications().stream().anyMatch(one -> implies(one, part)));
+  }
+
+  private static boolean implies(Specification other, Specification proved) {
+    // A variable that is missing from the subscript can change at will.
+    return isStronger(other.init(), proved.init())
+        && isStronger(List.of(other.next()), List.of(proved.next()))
+        && TermSyntax.variablesIn(other.subscript())
+            .containsAll(TermSyntax.variablesIn(proved.subscript()));
   }
 
   /** Returns whether {@code formulas} contain every conjunct of {@code others}. */

@@ -5,6 +5,7 @@ import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofCoverage;
 import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.proof.ProofOutline;
+import dev.lockstep.prover.internal.run.InferenceOrigin.Goal;
 import dev.lockstep.prover.internal.run.OmittedTheorem.Cause;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.SymbolicConstants;
@@ -56,7 +57,7 @@ final class ProofRequest {
     this.narrowed = !source.invariants().isEmpty();
     List<Statement> asked =
         narrowed
-            ? List.of(DefaultSpec.of(module, config).theorem(module, source.invariants()))
+            ? List.of(DefaultSpec.forInvariants(module, config).theorem(module, source.invariants()))
             : module.theorems();
     Translated translated;
     try {
@@ -188,7 +189,7 @@ final class ProofRequest {
   }
 
   /** Returns the theorems and lemmas of all modules that a proof of this request does not cover. */
-  List<OmittedTheorem> omitted(Proof proof, Optional<String> goalModule, boolean namedGoals) {
+  List<OmittedTheorem> omitted(Proof proof, Optional<InferenceOrigin> origin) {
     ProofCoverage coverage = new ProofCoverage(proof);
     List<OmittedTheorem> omitted = new ArrayList<>();
     for (Statement statement : module.theorems()) {
@@ -199,18 +200,25 @@ final class ProofRequest {
               new OmittedTheorem(
                   statement, Cause.UNSUPPORTED, reason.replace(statement.place() + ": ", "")));
         }
-      } else if (goalModule.equals(Optional.of(statement.place().module()))) {
-        if (!coverage.covers(statement)) {
-          omitted.add(new OmittedTheorem(statement, Cause.UNSUPPORTED, NOT_INFERRED));
-        }
       } else if (!coverage.covers(statement)) {
-        omitted.add(
-            narrowed || namedGoals
-                ? new OmittedTheorem(
-                    statement, Cause.UNREQUESTED, "--invariant does not ask for it.")
-                : new OmittedTheorem(statement, Cause.EXTENDED, "it is in an extended module."));
+        omitted.add(uncovered(statement, origin));
       }
     }
     return omitted;
+  }
+
+  private OmittedTheorem uncovered(Statement statement, Optional<InferenceOrigin> origin) {
+    if (narrowed || origin.filter(one -> one.goal() == Goal.NAMED_INVARIANTS).isPresent()) {
+      return new OmittedTheorem(statement, Cause.UNREQUESTED, "--invariant does not ask for it.");
+    }
+    if (origin.isEmpty()
+        || origin.get().goal() == Goal.PROTOCOL
+        || !origin.get().module().equals(statement.place().module())) {
+      return new OmittedTheorem(statement, Cause.EXTENDED, "it is in an extended module.");
+    }
+    return origin.get().goal() == Goal.THEOREMS
+        ? new OmittedTheorem(statement, Cause.UNSUPPORTED, NOT_INFERRED)
+        : new OmittedTheorem(
+            statement, Cause.UNREQUESTED, "the goal is the invariants of the configuration.");
   }
 }

@@ -5,9 +5,11 @@ import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ModelWitness;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.finite.SmallModel;
+import dev.lockstep.prover.internal.finite.SpecChanges;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofCoverage;
+import dev.lockstep.prover.internal.run.InferenceOrigin.Goal;
 import dev.lockstep.prover.internal.run.ProofRequest.Translated;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.tactic.ObligationOutcome;
@@ -22,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,9 +67,7 @@ public final class ProofRun {
   private volatile List<String> reachableOnly = List.of();
   private volatile List<String> replaced = List.of();
   private volatile List<OmittedTheorem> leftOut = List.of();
-  private volatile boolean inferred;
-  private volatile boolean namedGoals;
-  private volatile Optional<String> goalModule = Optional.empty();
+  private volatile Optional<InferenceOrigin> origin = Optional.empty();
   private volatile int total;
   private volatile Optional<ProofCounterexample> violation = Optional.empty();
 
@@ -92,15 +91,9 @@ public final class ProofRun {
   /**
    * Marks the proof as inferred, and returns this run. The run then adds no invariants of its own,
    * and it does not search for a violating run, because inference has already done so.
-   *
-   * @param theoremsOf the extended module whose theorems the user asked for, if any. The result is
-   *     at best partly proved unless the proof covers all of them
-   * @param named whether the user named the invariants, and so asked for no theorem
    */
-  public ProofRun ofInferredProof(Optional<String> theoremsOf, boolean named) {
-    namedGoals = named;
-    inferred = true;
-    goalModule = theoremsOf;
+  public ProofRun ofInferredProof(InferenceOrigin request) {
+    origin = Optional.of(request);
     return this;
   }
 
@@ -144,9 +137,7 @@ public final class ProofRun {
    */
   private Optional<ProofResult> withoutContracts(long start, String reason) throws SpecException {
     ProofRun run = new ProofRun(source, solving, listener, /* useContracts= */ false);
-    run.inferred = inferred;
-    run.namedGoals = namedGoals;
-    run.goalModule = goalModule;
+    run.origin = origin;
     repetition = Optional.of(run);
     if (!mayIgnoreContracts || stopped) {
       return Optional.empty();
@@ -216,7 +207,7 @@ public final class ProofRun {
     Strengthening strengthening = new Strengthening(request, config, solving, listener);
     // A proof of the catalog has to name all the invariants that it needs.
     Optional<Translated> complete =
-        source.protocolSpec().isPresent() || inferred
+        source.protocolSpec().isPresent() || origin.isPresent()
             ? Optional.empty()
             : strengthening.search(plainModel);
     Translated chosen =
@@ -241,59 +232,60 @@ public final class ProofRun {
       notes.addAll(strengthening.notes());
     }
     warnings.addAll(model.warnings());
-    replaced =
-        Stream.concat(model.ignoredReplacements().stream(), config.otherConstants().stream())
-            .toList();
+    SpecChanges changes = model.specChanges();
+    replaced = changes.labels();
+    replaced.forEach(label -> warnings.add(replacementWarning(label, config)));
+    if (verdict == Verdict.VIOLATED && isAboutConfiguredSpec() && !replaced.isEmpty()) {
+      notes.add(changes.explanation(violation.orElseThrow()));
+      return Verdict.INCONCLUSIVE;
+    }
     if (verdict != Verdict.HOLDS) {
       return verdict;
     }
-    if (!acceptsReplacements(model, chosen.proof(), config)) {
+    if (!acceptsReplacements(model, changes)) {
       return Verdict.INCONCLUSIVE;
     }
-    // The catalog and inference report only theorems, and use lemmas merely as steps towards them.
-    if (source.protocolSpec().isEmpty() && !inferred) {
-      checkLemmasAsStated(request);
+    // The catalog reports only theorems, and uses lemmas merely as steps towards them.
+    if (source.protocolSpec().isEmpty()) {
+      checkLemmasAsStated(request, chosen.proof());
     }
     return verdict;
+  }
+
+  private static String replacementWarning(String label, Configuration config) {
+    return config.otherConstants().contains(label)
+        ? "This part of the configuration is ignored: " + label
+        : "The configuration replaces %s, but the theorems are about its definition in the module."
+            .formatted(label);
   }
 
   /**
    * Returns whether a proof of the module as it is written may count as proved, although the
    * configuration may describe another spec. If not, a note gives the reason.
    */
-  private boolean acceptsReplacements(SmallModel model, Proof proof, Configuration config)
+  private boolean acceptsReplacements(SmallModel model, SpecChanges changes)
       throws InterruptedException {
-    if (replaced.isEmpty()) {
-      return true;
-    }
     // The small model is built from the parts of a temporal formula, so it cannot replace one.
-    boolean replacesTemporal =
-        model.ignoredReplacements().stream()
-            .map(name -> Objects.requireNonNull(proof.module().definitions().get(name)))
-            .anyMatch(definition -> TermSyntax.isTemporal(definition.body()));
-    if (replacesTemporal || (isAboutConfiguredSpec() && !model.ignoredReplacements().isEmpty())) {
-      notes.add(
-          ("The proof does not cover the spec that the configuration describes, because that"
-               + " replaces %s. To prove the module's own definitions, use a configuration without"
-               + " these replacements.")
-              .formatted(String.join(", ", model.ignoredReplacements())));
+    if (changes.hasTemporal() || (isAboutConfiguredSpec() && !changes.labels().isEmpty())) {
+      notes.add(changes.explanation());
       return false;
     }
-    Optional<ProofCounterexample> run = model.violationAsConfigured(config.otherConstants());
+    // Even a subset of an infinite set can enable a step, through a guard such as x \notin S.
+    Optional<ProofCounterexample> run = model.violationAsConfigured(changes);
     run.ifPresent(
         found ->
             notes.add(
                 ("The theorems are proved for the module as written, but %s is false for the spec"
                         + " that the configuration describes, which replaces %s. Use lockstep check"
                         + " to see a violating run.")
-                    .formatted(found.claim(), String.join(", ", replaced))));
+                    .formatted(found.claim(), String.join(", ", model.replacements()))));
     return run.isEmpty();
   }
 
-  private void checkLemmasAsStated(ProofRequest request)
+  private void checkLemmasAsStated(ProofRequest request, Proof proof)
       throws SpecException, InterruptedException {
     listener.onProgress("proving the lemmas as they are stated", 0, 0);
-    StatedLemmas stated = StatedLemmas.check(request, solving);
+    StatedLemmas stated = StatedLemmas.check(request, proof, solving);
     assumptions.addAll(stated.guesses());
     reachableOnly = stated.unproved().stream().map(ProofStatements::nameOrText).toList();
     for (ModuleTree.Statement lemma : stated.unproved()) {
@@ -310,7 +302,7 @@ public final class ProofRun {
    */
   private boolean isAboutConfiguredSpec() {
     return source.protocolSpec().isEmpty()
-        && (inferred ? goalModule.isEmpty() : !source.invariants().isEmpty());
+        && origin.map(one -> one.goal() != Goal.THEOREMS).orElse(!source.invariants().isEmpty());
   }
 
   private SmallModel smallModel(Translated translated) throws SpecException {
@@ -333,9 +325,14 @@ public final class ProofRun {
     assumptions.addAll(translated.obligations().lemmaGuesses());
     module = proof.specifications().getFirst().module();
     specification = proof.specifications().getFirst().name();
+    if (origin.isPresent() && module.equals(proof.module().name())) {
+      // The proof module only gives a name to the user's initial condition and next-state relation.
+      module = origin.get().module();
+      specification = origin.get().spec();
+    }
     lemmas = ProofStatements.sideLemmas(proof);
     supporting = ProofStatements.supportingInvariants(proof, request.plain().proof());
-    leftOut = request.omitted(proof, goalModule, namedGoals);
+    leftOut = request.omitted(proof, origin);
     noteOmissions(proof, config);
     for (ModuleTree.Statement unused : request.unusedAssumptions()) {
       notes.add(
@@ -347,9 +344,11 @@ public final class ProofRun {
   private void noteOmissions(Proof proof, Configuration config) {
     ProofCoverage coverage = new ProofCoverage(proof);
     warnings.addAll(coverage.omittedRequests(config));
-    config
-        .otherConstants()
-        .forEach(text -> warnings.add("This part of the configuration is ignored: " + text));
+    if (origin.filter(one -> one.goal() == Goal.CONFIGURED_INVARIANTS).isPresent()
+        && leftOut.stream().anyMatch(one -> one.cause() == OmittedTheorem.Cause.UNREQUESTED)) {
+      warnings.add(
+          "Some theorems of the module are not checked, because the configuration has invariants.");
+    }
     // Deadlock checking is on by default, so only the text shows whether the user asked for it.
     if (config.checksDeadlock() && CHECK_DEADLOCK.matcher(source.spec().config()).find()) {
       warnings.add(
@@ -384,7 +383,7 @@ public final class ProofRun {
 
   private Verdict decide(SmallModel model, Optional<SmallModel> ofClaims)
       throws InterruptedException {
-    if (inferred && !open(outcomes).isEmpty()) {
+    if (origin.isPresent() && !open(outcomes).isEmpty()) {
       return refute(model, Optional.empty());
     }
     boolean satisfiable = hasWitness(model);

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
  */
 record StatedLemmas(List<ModuleTree.Statement> unproved, List<String> guesses) {
 
-  static StatedLemmas check(ProofRequest request, ObligationRunner solving)
+  static StatedLemmas check(ProofRequest request, Proof proved, ObligationRunner solving)
       throws SpecException, InterruptedException {
-    Proof proof = request.plain().proof().ofUsedLemmas();
+    Proof proof = proved.ofUsedLemmas();
     List<SideLemma> lemmas = proof.sideLemmas();
     if (lemmas.isEmpty()) {
       return new StatedLemmas(List.of(), List.of());

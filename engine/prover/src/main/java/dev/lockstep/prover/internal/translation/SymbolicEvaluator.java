@@ -207,6 +207,13 @@ public final class SymbolicEvaluator {
               binder.place(), () -> new BinderEvaluation(this, binder, closure.bindings()).value());
       case Term.Lambda lambda ->
           throw new TranslationException(lambda.place(), "an operator is used as a value.");
+      case Term.Unsupported(String construct, Place place)
+          when construct.startsWith("the constant operator ") ->
+          throw new TranslationException(
+              place,
+              construct
+                  + " needs a definition. Replace it with <- in a configuration, and name that"
+                  + " file with --config.");
       case Term.Unsupported(String construct, Place place) ->
           throw new TranslationException(
               place,

@@ -1,9 +1,11 @@
 package dev.lockstep.prover.internal.translation;
 
 import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Parameter;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,6 +61,31 @@ public final class TermSyntax {
         || (term instanceof Term.Call call
             && seen.add(call.definition())
             && mentions(call.definition().body(), test, seen));
+  }
+
+  /** Returns the calls of a definition in a term, and in the definitions that the term uses. */
+  public static List<Term.Call> callsOf(Definition definition, Term term) {
+    List<Term.Call> calls = new ArrayList<>();
+    var unused =
+        mentions(
+            term,
+            part -> {
+              if (part instanceof Term.Call call && call.definition().equals(definition)) {
+                calls.add(call);
+              }
+              return false;
+            });
+    return calls;
+  }
+
+  /** Returns the names that a module declares or defines, including those of its instances. */
+  public static Set<String> declaredNames(ModuleTree module) {
+    Set<String> names = new HashSet<>(module.constants());
+    names.addAll(module.variables());
+    module.definitions().keySet().forEach(name -> names.add(name.replaceFirst("!.*", "")));
+    Stream.concat(module.assumptions().stream(), module.theorems().stream())
+        .forEach(statement -> names.add(statement.name()));
+    return names;
   }
 
   public static boolean isTemporal(Term term) {
@@ -144,7 +171,7 @@ public final class TermSyntax {
                 && !mentions(term, outer -> binds(outer).contains(local.parameter())));
   }
 
-  private static List<Parameter> binds(Term term) {
+  static List<Parameter> binds(Term term) {
     return switch (term) {
       case Term.Call call -> call.definition().parameters();
       case Term.Lambda lambda -> lambda.parameters();

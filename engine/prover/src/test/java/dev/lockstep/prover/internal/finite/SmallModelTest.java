@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SmallModelTest {
   @AutoClose private static final SmtSolver SOLVER = SmtSolver.bundled();
@@ -205,6 +207,32 @@ final class SmallModelTest {
 
     assertThat(model(module.formatted("x > 0 /\\ x' = 0"), "").violation()).isEmpty();
     assertThat(model(module.formatted("Up"), "").violation()).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "Go(1); WF_x(Go(2)); false",
+        "Go(1); WF_x(Go(1)); true",
+        "\\E n \\in 1..2 : Go(n); WF_x(Go(2)); true",
+        "\\E n \\in 1..2 : Go(n); \\A k \\in 1..3 : WF_x(Go(k)); false",
+        "\\E n \\in 1..2 : Go(n); SF_x(\\E k \\in 1..3 : Go(k)); false",
+        "\\E n \\in 1..2 : Go(n); \\A k \\in (1..2) \\ {1} : WF_x(Go(k)); true",
+        "Go(1) \\/ \\E n \\in {} : Go(2); WF_x(Go(2)); false"
+      })
+  void fairness_is_ignored_only_for_arguments_that_next_allows(
+      String next, String fairness, boolean violated) throws Exception {
+    String module =
+        COUNTER
+            + """
+            Go(n) == x' = n
+            Fair == x = 0 /\\ [][%s]_x /\\ %s
+            THEOREM Fair => [](x = 0)
+            """
+                .formatted(next, fairness);
+
+    assertThat(model(module, "").violation().isPresent()).isEqualTo(violated);
   }
 
   @Test

@@ -1,0 +1,201 @@
+package dev.lockstep.cli.internal.prove;
+
+import dev.lockstep.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a verdict is about the spec and the statements that the user asked for. */
+@Tag("ci")
+final class ProofScopeTest {
+
+  private static final String BALLOTS =
+      """
+      EXTENDS Integers
+      VARIABLE x
+      Ballot == Nat \\ {0}
+      Few == 1..2
+      Wide == -1..2
+      First == 1
+      Two == 2
+      Init == x = First
+      Next == x' \\in Ballot
+      Spec == Init /\\ [][Next]_x
+      Inv == x \\in Nat /\\ x > 0
+      """;
+
+  @TempDir Path folder;
+
+  private Path write(String name, String body) throws IOException {
+    return Files.writeString(
+        folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + body + "\n====\n");
+  }
+
+  private static CommandRun prove(Path file, String... options) {
+    return CommandRun.of(List.of("prove", "--effort", "1", "--spec", file.toString()), options);
+  }
+
+  private CommandRun prove(String body, String config, String... options) throws IOException {
+    Files.writeString(folder.resolve("My.cfg"), config);
+    return prove(write("My", body), options);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Ballot <- Few", "Ballot = {1, 2}", "Ballot <- [My] Few", "Nat <- Few"})
+  void a_subset_of_an_infinite_set_is_only_a_bound(String entry) throws IOException {
+    prove(BALLOTS, "CONSTANT " + entry, "--invariant", "Inv", "--strict").assertSucceeded();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Ballot <- Wide", "Ballot = {0, 1}", "Nat <- Wide", "First <- [My] Two"})
+  void any_other_replacement_describes_another_spec(String entry) throws IOException {
+    prove(BALLOTS, "CONSTANT " + entry, "--invariant", "Inv")
+        .assertInconclusive()
+        .contains("because that replaces");
+  }
+
+  @Test
+  void sequences_may_be_bounded() throws IOException {
+    String body =
+        """
+        EXTENDS Naturals, Sequences
+        VARIABLE q
+        BoundedSeq(S) == UNION {[1..n -> S] : n \\in 0..2}
+        Init == q = <<>>
+        Next == q' = Append(q, 1)
+        Short == Len(q) <= 2
+        Inv == q \\in Seq({1})
+        """;
+
+    prove(body, "CONSTANT Seq <- BoundedSeq CONSTRAINT Short", "--invariant", "Inv", "--strict")
+        .assertSucceeded();
+  }
+
+  @Test
+  void a_bound_that_enables_a_violating_step_is_not_proved() throws IOException {
+    String body = BALLOTS + "Guarded == x' = IF 3 \\notin Ballot THEN 0 ELSE 1";
+
+    prove(body, "INIT Init NEXT Guarded CONSTANT Ballot <- Few", "--invariant", "Inv")
+        .assertInconclusive()
+        .contains("Inv is false for the spec that the configuration describes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--invariant=Big", "--infer"})
+  void a_run_of_the_written_module_does_not_violate_the_configured_spec(String option)
+      throws IOException {
+    String config = "INIT Init NEXT Stay INVARIANT Big CONSTANT First <- Two";
+
+    prove(BALLOTS + "Stay == x' = x\nBig == x > 1", config, option)
+        .assertInconclusive()
+        .contains("Big is false for the module as written");
+  }
+
+  @Test
+  void a_theorem_with_a_smaller_subscript_is_not_covered() throws IOException {
+    String body =
+        """
+        VARIABLES x, y
+        Init == x = 0 /\\ y = 0
+        Next == x' = 1 /\\ y' = y
+        Spec == Init /\\ [][Next]_<<x, y>>
+        Loose == Init /\\ [][Next]_x
+        Inv == y = 0
+        THEOREM Spec => []Inv
+        THEOREM Loose => []Inv
+        """;
+
+    prove(body, "", "--infer").assertInconclusive().contains("left out: Loose => []Inv");
+  }
+
+  @Test
+  void an_inherited_lemma_is_checked_as_it_is_stated() throws IOException {
+    String theorem = "THEOREM Spec => [](TypeOK /\\ Inv)";
+    Path base =
+        write(
+            "BaseProof",
+            """
+            EXTENDS Naturals
+            VARIABLE x
+            Spec == x = 0 /\\ [][x' = 1]_x
+            TypeOK == x \\in {0, 1}
+            Inv == x \\in Nat
+            Low == x < 2
+            LEMMA Inv => Low
+            """
+                + theorem);
+
+    prove(base, "--infer", "--strict").assertInconclusive().contains("not proved as stated");
+    prove("EXTENDS BaseProof\n" + theorem, "", "--strict")
+        .assertInconclusive()
+        .contains("not proved as stated");
+  }
+
+  @Test
+  void an_inherited_spec_does_not_hide_that_of_the_extending_module() throws IOException {
+    write("Base", BALLOTS);
+    String body = "EXTENDS Base\nOwn == Init /\\ [][Next \\/ x' = 0]_x\n";
+
+    prove(body + "THEOREM Own => []Inv", "", "--invariant", "Inv").assertViolated();
+    prove(body, "", "--invariant", "Inv").assertBadInput().contains("Own", "SPECIFICATION");
+    prove(body, "SPECIFICATION Spec", "--invariant", "Inv").assertSucceeded();
+  }
+
+  @Test
+  void generated_names_neither_collide_with_the_users_nor_hide_them() throws IOException {
+    String body =
+        BALLOTS
+            + """
+            Small_0 == 0
+            Small_I == 0
+            Small_Next == 0
+            Inferred == INSTANCE Naturals
+            Step == x' = 2
+            THEOREM Spec => []Inv
+            """;
+
+    prove(body, "INIT Init NEXT Step INVARIANT Inv", "--infer")
+        .assertSucceeded()
+        .contains(
+            "spec: Init /\\ [][Step]_<<x>> of the module My\n",
+            "the goal is the invariants of the configuration");
+  }
+
+  @Test
+  void a_run_names_the_configured_next_state_relation() throws IOException {
+    String body = BALLOTS + "Step == Next /\\ x' > 1\nOne == x = 1";
+
+    prove(body, "INIT Init NEXT Step", "--invariant", "One")
+        .assertViolated()
+        .contains("after Step");
+  }
+
+  @Test
+  void a_constant_operator_asks_for_a_configuration() throws IOException {
+    prove(BALLOTS + "CONSTANT F(_)\nTHEOREM Init /\\ [][x' = F(x)]_x => []Inv", "")
+        .assertBadInput()
+        .contains("--config");
+  }
+
+  @Test
+  void inference_suggests_that_a_placeholder_is_outside_its_set() throws IOException {
+    String body =
+        """
+        CONSTANTS Job, None
+        VARIABLES job, busy
+        Init == job = None /\\ busy = FALSE
+        Next == job' \\in Job /\\ busy' = TRUE
+        Inv == job \\in Job => busy
+        """;
+
+    prove(body, "", "--infer", "--invariant", "Inv")
+        .assertInconclusive()
+        .contains("ASSUME None \\notin Job");
+  }
+}
