@@ -62,6 +62,15 @@ public final class FairnessAnalysis {
   }
 
   private boolean impliesNext(TermClosure action) {
+    int known = facts.size();
+    // The action's own guards may show that its arguments are in the sets over which Next ranges.
+    action.flatten(Operator.AND).forEach(this::assume);
+    boolean implies = matchesNext(action);
+    facts.subList(known, facts.size()).clear();
+    return implies;
+  }
+
+  private boolean matchesNext(TermClosure action) {
     if (hasAlternative(next, action)) {
       return true;
     }
@@ -69,12 +78,12 @@ public final class FairnessAnalysis {
       return holdsForAnyElements(action, some, this::impliesNext);
     }
     if (action.is(Operator.AND)) {
-      return action.operands().stream().anyMatch(this::impliesNext);
+      return action.operands().stream().anyMatch(this::matchesNext);
     }
     if (action.is(Operator.OR)) {
       return action.operands().stream().allMatch(this::impliesNext);
     }
-    return action.expand().filter(this::impliesNext).isPresent();
+    return action.expand().filter(this::matchesNext).isPresent();
   }
 
   /** Tests the body of a quantifier for elements of which only their sets are known. */

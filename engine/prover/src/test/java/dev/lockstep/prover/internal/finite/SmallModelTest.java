@@ -215,6 +215,7 @@ final class SmallModelTest {
       value = {
         "Go(1); WF_x(Go(2)); false",
         "Go(1); WF_x(Go(1)); true",
+        "\\E n \\in {x + 1} : Go(n); \\A k \\in 1..3 : WF_x(k \\in {x + 1} /\\ Go(k)); true",
         "\\E n \\in 1..2 : Go(n); WF_x(Go(2)); true",
         "\\E n \\in 1..2 : Go(n); \\A k \\in 1..3 : WF_x(Go(k)); false",
         "\\E n \\in 1..2 : Go(n); SF_x(\\E k \\in 1..3 : Go(k)); false",
