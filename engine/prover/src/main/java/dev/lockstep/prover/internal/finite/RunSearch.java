@@ -54,10 +54,15 @@ final class RunSearch {
   private boolean truncated;
 
   RunSearch(TlcModel model, List<Claim> claims, long seed) throws SpecException {
+    this(model, claims, seed, model.initialStates());
+  }
+
+  /** Creates a search that treats the given states as the initial ones. */
+  RunSearch(TlcModel model, List<Claim> claims, long seed, List<SpecState> initial) {
     this.model = model;
     this.claims = new ArrayList<>(claims);
     this.actions = new ArrayList<>(model.actions());
-    this.initial = model.initialStates();
+    this.initial = initial;
     this.random = new Random(seed);
   }
 

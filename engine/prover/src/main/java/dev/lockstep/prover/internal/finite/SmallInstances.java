@@ -91,11 +91,12 @@ public final class SmallInstances {
    * it violates a claim.
    */
   public Optional<ProofCounterexample> confirm(
-      Map<String, TlaValue> values, List<Map<String, TlaValue>> run) {
-    if (!group.isComplete() || given.separatesChoices()) {
+      Map<String, TlaValue> values, List<Map<String, TlaValue>> run) throws InterruptedException {
+    if (!FairContinuation.canBeTested(group) || given.separatesChoices()) {
       return Optional.empty();
     }
-    try (TlcModel model = new TlcModel(given.withoutConstants().with(values), group)) {
+    SmallModelConfig config = given.withoutConstants().with(values);
+    try (TlcModel model = new TlcModel(config, group)) {
       SpecState first = model.state(run.getFirst());
       if (!model.initialStates().contains(first)) {
         return Optional.empty();
@@ -115,7 +116,10 @@ public final class SmallInstances {
       for (Claim claim : group.claims()) {
         boolean applies = claim.kind() != Claim.Kind.INITIALLY || steps.isEmpty();
         if (applies && !model.holds(claim.formula(), from, to)) {
-          return Optional.of(model.counterexample(claim, first, steps));
+          ProofCounterexample found = model.counterexample(claim, first, steps);
+          return FairContinuation.follows(found, config, group)
+              ? Optional.of(found)
+              : Optional.empty();
         }
       }
       return Optional.empty();

@@ -182,7 +182,8 @@ public final class SmallModel {
       }
       SmallModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
       Optional<SmallModelConfig> smaller = smaller(config, written);
-      Optional<ProofCounterexample> found = violationWithReplacements(smaller.orElse(config), group);
+      Optional<ProofCounterexample> found =
+          violationWithReplacements(smaller.orElse(config), group);
       if (found.isPresent() && smaller.isPresent() && changes.labels().isEmpty()) {
         // Smaller constants may have made a bound such as 0..Max too tight for the spec.
         found = violationWithReplacements(config, group);
@@ -341,14 +342,15 @@ public final class SmallModel {
     for (TheoremGroup group : TheoremGroup.of(proof)) {
       Set<SmallModelConfig> tried = new HashSet<>();
       for (int size = 1;
-          group.isComplete() && size <= (tried.isEmpty() ? MAX_SIZE : DEFAULT_SIZE);
+          FairContinuation.canBeTested(group)
+              && size <= (tried.isEmpty() ? MAX_SIZE : DEFAULT_SIZE);
           size++) {
         Optional<SmallModelConfig> config = ofSize(given.exact(), group, size);
         Optional<ProofCounterexample> found =
             config.isPresent() && tried.add(config.get())
                 ? violation(config.get(), group)
                 : Optional.empty();
-        if (found.isPresent()) {
+        if (found.isPresent() && FairContinuation.follows(found.get(), config.get(), group)) {
           return found;
         }
       }

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * @param premises the premises that involve only constants
  * @param restrictions the formulas that every state or step must satisfy in addition to the
  *     next-state relations
- * @param isComplete whether this group captures every condition that the theorems put on
- *     behaviours, except for fairness
+ * @param otherConjuncts the further temporal conditions that the theorems put on behaviours, except
+ *     for fairness that evidently excludes no finite run
  * @param claims the claims of the theorems, including the conclusions of lemmas
  * @param conclusions the conclusions of the theorems, as they are written
  */
@@ -32,7 +32,7 @@ record TheoremGroup(
     Place place,
     List<Term> premises,
     List<Term> restrictions,
-    boolean isComplete,
+    List<Term> otherConjuncts,
     List<Claim> claims,
     List<Term> conclusions) {
 
@@ -56,20 +56,22 @@ record TheoremGroup(
     return List.of(
         theorem.conditions().stream().map(TermSyntax::unfold).toList(),
         Set.copyOf(alone.restrictions()),
-        alone.isComplete());
+        Set.copyOf(alone.otherConjuncts()));
   }
 
   static TheoremGroup of(Proof proof, List<Theorem> theorems) {
     Theorem first = theorems.getFirst();
     List<Term> relations = proof.specifications().stream().map(Specification::next).toList();
     List<Term> restrictions = new ArrayList<>();
-    boolean complete = true;
+    List<Term> otherConjuncts = new ArrayList<>();
     // A proof may ignore additional conjuncts of the spec, but a counterexample must satisfy them.
     for (Term conjunct : temporalConjuncts(TermSyntax.operand(first.statement().formula(), 0))) {
       Term inner =
           TermSyntax.is(conjunct, Operator.ALWAYS) ? TermSyntax.operand(conjunct, 0) : conjunct;
       if (TermSyntax.isTemporal(inner)) {
-        complete &= FairnessAnalysis.isFairnessOf(conjunct, relations.getFirst(), proof.module());
+        if (!FairnessAnalysis.isFairnessOf(conjunct, relations.getFirst(), proof.module())) {
+          otherConjuncts.add(conjunct);
+        }
       } else if (!TermSyntax.is(inner, Operator.STEP_OR_STUTTER)
           || relations.stream()
               .map(TermSyntax::unfold)
@@ -91,13 +93,13 @@ record TheoremGroup(
         first.statement().place(),
         first.conditions().stream().filter(one -> !TermSyntax.isTemporal(one)).toList(),
         restrictions,
-        complete,
+        otherConjuncts,
         List.copyOf(claims.values()),
         theorems.stream().map(one -> TermSyntax.operand(one.statement().formula(), 1)).toList());
   }
 
   TheoremGroup withClaims(List<Claim> others) {
-    return new TheoremGroup(place, premises, restrictions, isComplete, others, conclusions);
+    return new TheoremGroup(place, premises, restrictions, otherConjuncts, others, conclusions);
   }
 
   /**

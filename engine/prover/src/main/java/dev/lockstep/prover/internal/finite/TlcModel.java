@@ -77,7 +77,8 @@ final class TlcModel implements AutoCloseable {
     this.limit = limit;
     this.solver = config.solver();
     this.choices = config.choiceConditions();
-    InfiniteSetNarrowing narrowing = new InfiniteSetNarrowing(proof.module(), config.overriddenNames());
+    InfiniteSetNarrowing narrowing =
+        new InfiniteSetNarrowing(proof.module(), config.overriddenNames());
     List<Specification> parts = new ArrayList<>(List.of(proof.specifications().getFirst()));
     proof.specifications().stream()
         .skip(1)

@@ -57,6 +57,13 @@ final class InferenceReport {
     Verdict verdict =
         violation.isPresent() ? Verdict.VIOLATED : proved ? Verdict.HOLDS : Verdict.INCONCLUSIVE;
     return new InferenceResult(
-        verdict, goals, lemmas, checked, violation, open, Stream.concat(notes.stream(), hints.stream()).toList(), elapsed);
+        verdict,
+        goals,
+        lemmas,
+        checked,
+        violation,
+        open,
+        Stream.concat(notes.stream(), hints.stream()).toList(),
+        elapsed);
   }
 }

@@ -57,7 +57,8 @@ final class ProofRequest {
     this.narrowed = !source.invariants().isEmpty();
     List<Statement> asked =
         narrowed
-            ? List.of(DefaultSpec.forInvariants(module, config).theorem(module, source.invariants()))
+            ? List.of(
+                DefaultSpec.forInvariants(module, config).theorem(module, source.invariants()))
             : module.theorems();
     Translated translated;
     try {

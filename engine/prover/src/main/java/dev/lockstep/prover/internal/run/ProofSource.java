@@ -113,7 +113,8 @@ public record ProofSource(
             ? module
             : module.withTheorems(
                 List.of(
-                    DefaultSpec.forInvariants(module, Configuration.of(spec)).theorem(module, invariants))));
+                    DefaultSpec.forInvariants(module, Configuration.of(spec))
+                        .theorem(module, invariants))));
   }
 
   ModuleTree module() throws SpecException {

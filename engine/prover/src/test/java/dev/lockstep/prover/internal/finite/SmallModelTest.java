@@ -215,6 +215,8 @@ final class SmallModelTest {
       value = {
         "Go(1); WF_x(Go(2)); false",
         "Go(1); WF_x(Go(1)); true",
+        "\\E n \\in 1..2 : Go(n); WF_x(x > 0 /\\ Go(3 - x)); true",
+        "\\E n \\in 1..2 : Go(n); WF_x(Go(x + 2)); false",
         "\\E n \\in {x + 1} : Go(n); \\A k \\in 1..3 : WF_x(k \\in {x + 1} /\\ Go(k)); true",
         "\\E n \\in 1..2 : Go(n); WF_x(Go(2)); true",
         "\\E n \\in 1..2 : Go(n); \\A k \\in 1..3 : WF_x(Go(k)); false",
