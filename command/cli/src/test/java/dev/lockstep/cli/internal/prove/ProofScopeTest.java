@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a verdict is about the spec and the statements that the user asked for. */
@@ -57,7 +58,73 @@ final class ProofScopeTest {
   void any_other_replacement_describes_another_spec(String entry) throws IOException {
     prove(BALLOTS, "CONSTANT " + entry, "--invariant", "Inv")
         .assertInconclusive()
-        .contains("because that replaces");
+        .contains("and the proof covers only the original definition");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "x' = IF x \\in Ballot THEN x + 1 ELSE 0; Ballot <- Many; false",
+        "x' = IF x \\in Nat THEN x + 1 ELSE 0; Nat <- Many; false",
+        "x' = IF x \\in Ballot THEN x + 1 ELSE 1; Ballot <- Few; true",
+        "x \\in Ballot /\\ x' = x + 1; Ballot <- Many; true",
+        "Next; Nat <- Few Ballot <- Filtered; true",
+        "\\E n \\in {1, 2} : Exceed(n); Above <- FewAbove; true",
+        "Exceed(x); Above <- FewAbove; false"
+      })
+  void a_bound_is_silent_only_if_the_configured_behaviours_are_covered(
+      String step, String entries, boolean covered) throws IOException {
+    String body =
+        BALLOTS
+            + """
+            Many == 1..9000
+            Filtered == {n \\in Nat : n > 0 /\\ n < 3}
+            Above(n) == {k \\in Nat : k > n}
+            FewAbove(n) == {k \\in 0..3 : k > n}
+            Exceed(n) == x' \\in Above(n)
+            """;
+
+    prove(body + "Step == " + step, "INIT Init NEXT Step CONSTANT " + entries, "--invariant", "Inv")
+        .assertSucceeded()
+        .contains(covered ? "My  proved (" : "proved for the module as written, not as configured");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--invariant=Low", "--infer"})
+  void a_violation_says_that_it_ignores_the_bounds(String option) throws IOException {
+    prove(BALLOTS + "Low == x < 2\nOne == {1}", "INVARIANT Low CONSTANT Ballot <- One", option)
+        .assertViolated()
+        .contains("ignores the configuration's bounds (Ballot)");
+  }
+
+  @Test
+  void a_value_that_breaks_the_condition_of_a_choose_is_a_replacement() throws IOException {
+    String body =
+        """
+        CONSTANT V
+        VARIABLE x
+        None == CHOOSE v : v \\notin V
+        Init == x \\in V
+        Next == x' \\in V
+        Inv == x # None
+        """;
+
+    prove(body, "CONSTANT V = {a, b} None = a", "--invariant", "Inv")
+        .assertInconclusive()
+        .contains("The configuration replaces None");
+    prove(body, "CONSTANT V = {a, b} None = c", "--invariant", "Inv", "--strict").assertSucceeded();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--all", "--infer"})
+  void a_violating_run_whose_fairness_is_unconfirmed_is_mentioned(String option)
+      throws IOException {
+    String body = BALLOTS + "Fair == Spec /\\ WF_x(x > 0 /\\ x' = 0)\nOne == x = 1\n";
+
+    prove(body + "THEOREM Fair => []One", "", option)
+        .assertInconclusive()
+        .contains("A run that violates One was found, but");
   }
 
   @Test

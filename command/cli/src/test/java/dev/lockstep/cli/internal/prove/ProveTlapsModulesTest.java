@@ -59,7 +59,8 @@ final class ProveTlapsModulesTest {
         .allSatisfy(
             run -> {
               assertThat(run.exitCode()).as("%s", run).isEqualTo(3);
-              assertThat(run.out()).contains("because that replaces Next");
+              assertThat(run.out())
+                  .contains("replaces Next, and the proof covers only the original");
             });
   }
 
@@ -68,7 +69,7 @@ final class ProveTlapsModulesTest {
     "Step <- Jump, 3, but Equal is false for the spec that the configuration describes",
     "Both <- Jump, 3, but Equal is false for the spec that the configuration describes",
     "Step <- [My] Jump, 3, but Equal is false for the spec that the configuration describes",
-    "Spec <- Jumps, 3, because that replaces Spec",
+    "Spec <- Jumps, 3, 'replaces Spec, and the proof covers only the original'",
     "Step <- Rest, 0, 'My  proved for the module as written, not as configured ('"
   })
   void a_theorem_is_not_plainly_proved_if_the_configuration_changes_the_spec(

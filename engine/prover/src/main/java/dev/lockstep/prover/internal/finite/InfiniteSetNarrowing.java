@@ -44,6 +44,11 @@ final class InfiniteSetNarrowing {
     return formula(formula, false, left -> false);
   }
 
+  /** Returns a narrowed formula that implies the given one, for evaluation on known states. */
+  Term stronger(Term formula) {
+    return formula(formula, true, left -> false);
+  }
+
   /** Returns a narrowed initial condition that implies the given one. */
   Term strongerInit(Term formula) {
     return formula(formula, true, Term.Variable.class::isInstance);

@@ -1,6 +1,8 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,20 @@ record Replacement(
             config.replacedDefinitions().stream().map(name -> ofName(name, config)),
             config.otherConstants().stream().flatMap(entry -> ofEntry(entry, config).stream()))
         .toList();
+  }
+
+  /** Returns whether a term is a use of a replaced definition, or of its copy in an instance. */
+  boolean appliesTo(Term term) {
+    return originals.stream().anyMatch(original -> isUseOf(original, term));
+  }
+
+  private static boolean isUseOf(Definition original, Term term) {
+    if (term instanceof Term.Operation operation) {
+      return STANDARD_SETS.contains(original.name().replaceFirst(".*!", ""))
+          && TermSyntax.is(original.body(), operation.operator());
+    }
+    return term instanceof Term.Call call
+        && call.definition().body().place().equals(original.body().place());
   }
 
   private static Replacement ofName(String name, SmallModelConfig config) {

@@ -28,6 +28,7 @@ public final class SmallInstances {
   private final List<Replacement> replacements;
   private final TheoremGroup group;
   private final ConstantSearch constants;
+  private Optional<ProofCounterexample> unconfirmed = Optional.empty();
 
   /** Prepares the instances of a proof whose theorems all have the same premises. */
   public SmallInstances(
@@ -57,10 +58,10 @@ public final class SmallInstances {
 
   /** Returns the configuration's replacements that are more than bounds of infinite sets. */
   public SpecChanges specChanges() throws InterruptedException {
-    return replacements.isEmpty()
+    return replacements.isEmpty() && !given.mayBreakChoices()
         ? SpecChanges.NONE
         : SpecChanges.among(
-            replacements, constants.complete(given, group.premises(), DEFAULT_SIZE), group);
+            given, replacements, constants.complete(given, group.premises(), DEFAULT_SIZE), group);
   }
 
   /** Returns constants that satisfy the assumptions, with sets of this size where possible. */
@@ -117,15 +118,22 @@ public final class SmallInstances {
         boolean applies = claim.kind() != Claim.Kind.INITIALLY || steps.isEmpty();
         if (applies && !model.holds(claim.formula(), from, to)) {
           ProofCounterexample found = model.counterexample(claim, first, steps);
-          return FairContinuation.follows(found, config, group)
-              ? Optional.of(found)
-              : Optional.empty();
+          if (FairContinuation.canExtendFairly(found, config, group)) {
+            return Optional.of(found);
+          }
+          unconfirmed = Optional.of(found);
+          break;
         }
       }
       return Optional.empty();
     } catch (SpecException | TranslationException beyondTlc) {
       return Optional.empty();
     }
+  }
+
+  /** Returns a note if {@link #confirm} rejected a run only because of the spec's fairness. */
+  public Optional<String> unconfirmedViolationNote() {
+    return unconfirmed.map(FairContinuation::unconfirmedNote);
   }
 
   private static Optional<SpecStep> step(TlcModel model, SpecState from, SpecState to)

@@ -58,6 +58,7 @@ public final class SmallModel {
   private final Map<List<Term>, SmallModelConfig> witnessed = new HashMap<>();
   private final SmtSolver solver;
   private final long seed;
+  private Optional<ProofCounterexample> unconfirmed = Optional.empty();
 
   /**
    * Creates a small model from the source's configuration, which may be empty. Only the
@@ -130,15 +131,44 @@ public final class SmallModel {
    * is about the original text of these definitions.
    */
   public SpecChanges specChanges() throws InterruptedException {
-    if (replacements.isEmpty()) {
+    if (replacements.isEmpty() && !given.mayBreakChoices()) {
       return SpecChanges.NONE;
     }
     TheoremGroup group = TheoremGroup.of(proof).getFirst();
     SmallModelConfig known = witnessed.get(group.premises());
     return SpecChanges.among(
+        given.exact(),
         replacements,
         known == null ? ofSize(given.exact(), group, DEFAULT_SIZE) : Optional.of(known),
         group);
+  }
+
+  /**
+   * Returns the bounds that may add behaviours, which neither the proof nor a complete search
+   * covers. This method must be called after {@link #witnesses}.
+   */
+  public List<String> uncoveredBounds(SpecChanges changes) throws InterruptedException {
+    List<String> suspects =
+        replacements.stream()
+            .filter(one -> changes.bounds().contains(one.label()))
+            .filter(one -> !BoundPolarity.onlyRemovesBehaviours(one, replacements, proof))
+            .map(Replacement::label)
+            .toList();
+    return suspects.isEmpty() || holdsInAllConfiguredStates() ? List.of() : suspects;
+  }
+
+  private boolean holdsInAllConfiguredStates() throws InterruptedException {
+    for (TheoremGroup group : TheoremGroup.of(proof)) {
+      SmallModelConfig config =
+          given
+              .completedFrom(Objects.requireNonNull(witnessed.get(group.premises())))
+              .withOtherConstants(otherConstants);
+      if (!StateLimit.areSmall(config.values().values())
+          || !new TheoremCrossCheck(group, seed, warnings::add).holdsInAllStates(config)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the names or entries of all replacements in the configuration, including bounds. */
@@ -350,12 +380,20 @@ public final class SmallModel {
             config.isPresent() && tried.add(config.get())
                 ? violation(config.get(), group)
                 : Optional.empty();
-        if (found.isPresent() && FairContinuation.follows(found.get(), config.get(), group)) {
-          return found;
+        if (found.isPresent()) {
+          if (FairContinuation.canExtendFairly(found.get(), config.get(), group)) {
+            return found;
+          }
+          unconfirmed = found;
         }
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns a note if {@link #violation} found a run whose fairness it could not confirm. */
+  public Optional<String> unconfirmedViolationNote() {
+    return unconfirmed.map(FairContinuation::unconfirmedNote);
   }
 
   private Optional<ProofCounterexample> violation(SmallModelConfig config, TheoremGroup group)

@@ -104,6 +104,19 @@ record SmallModelConfig(
     return conditions;
   }
 
+  /**
+   * Returns whether this configuration may give values that break a {@link #choiceConditions choice
+   * condition}.
+   */
+  boolean mayBreakChoices() {
+    return !equals(withoutConstants()) && !choiceConditions().isEmpty();
+  }
+
+  /** Returns a copy that takes the values that this configuration omits from {@code other}. */
+  SmallModelConfig completedFrom(SmallModelConfig other) {
+    return with(other.filter(name -> !names().contains(name)).values);
+  }
+
   private List<String> usedChoices() {
     List<Term> formulas =
         Stream.concat(proof.module().assumptions().stream(), proof.module().theorems().stream())

@@ -1,6 +1,5 @@
 package dev.lockstep.prover.internal.finite;
 
-import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.TermSyntax;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The replacements with which a configuration describes another spec than the module does. These
@@ -24,31 +24,62 @@ import java.util.Set;
  *
  * @param labels the names of the replaced definitions, or the text of the entries
  * @param hasTemporal whether one of the replacements is a temporal formula
+ * @param mayAllBeBounds whether each label is listed only because its inclusion is undecided
+ * @param bounds the labels of the other replacements, which are known to be bounds
  */
-public record SpecChanges(List<String> labels, boolean hasTemporal) {
+public record SpecChanges(
+    List<String> labels, boolean hasTemporal, boolean mayAllBeBounds, List<String> bounds) {
 
-  static final SpecChanges NONE = new SpecChanges(List.of(), false);
+  static final SpecChanges NONE = new SpecChanges(List.of(), false, true, List.of());
 
   /**
-   * Returns the replacements that cannot be shown to be bounds.
+   * Returns the replacements that cannot be shown to be bounds. A value that breaks the condition
+   * of an unbounded {@code CHOOSE} counts as such a replacement.
    *
+   * @param given the values that the configuration gives to constants and unbounded choices
    * @param exact the constants for which the sets are compared, if any were found
    */
   static SpecChanges among(
-      List<Replacement> replacements, Optional<SmallModelConfig> exact, TheoremGroup group) {
-    List<Replacement> changes = new ArrayList<>(replacements);
-    exact.ifPresent(config -> changes.removeAll(bounds(replacements, config, group)));
+      SmallModelConfig given,
+      List<Replacement> replacements,
+      Optional<SmallModelConfig> exact,
+      TheoremGroup group) {
+    List<Replacement> candidates =
+        replacements.stream().filter(one -> replacesInfiniteSet(one, given.proof())).toList();
+    Map<Replacement, Boolean> isSubset =
+        exact.map(config -> decideInclusions(candidates, config, group)).orElse(Map.of());
+    List<String> labels = new ArrayList<>();
+    List<String> bounds = new ArrayList<>();
+    replacements.forEach(
+        one -> (isSubset.getOrDefault(one, false) ? bounds : labels).add(one.label()));
+    List<String> choices =
+        given.mayBreakChoices()
+            ? invalidChoices(exact.map(given::completedFrom).orElse(given), group)
+            : List.of();
+    labels.addAll(choices);
     return new SpecChanges(
-        changes.stream().map(Replacement::label).toList(),
-        changes.stream().anyMatch(SpecChanges::isTemporal));
+        List.copyOf(labels),
+        replacements.stream().anyMatch(SpecChanges::isTemporal),
+        choices.isEmpty() && candidates.equals(replacements) && !isSubset.containsValue(false),
+        List.copyOf(bounds));
+  }
+
+  /** Returns the note for a violating run, if the configuration has bounds. */
+  public Optional<String> ignoredBoundsNote() {
+    String note =
+        "This run ignores the configuration's bounds (%s), so lockstep check may not find it."
+            .formatted(String.join(", ", bounds));
+    return bounds.isEmpty() ? Optional.empty() : Optional.of(note);
   }
 
   /** Returns the note that explains why the configured spec is neither proved nor violated. */
   public String explanation() {
-    return ("The proof does not cover the spec that the configuration describes, because that"
-            + " replaces %s. To prove the module's own definitions, use a configuration without"
-            + " these replacements.")
-        .formatted(String.join(", ", labels));
+    return ("The configuration replaces %s, and the proof covers only the original %s. To prove the"
+            + " module as written, use a configuration without %s.")
+        .formatted(
+            String.join(", ", labels),
+            labels.size() == 1 ? "definition" : "definitions",
+            labels.size() == 1 ? "this replacement" : "these replacements");
   }
 
   /** Returns the note for a run that violates the module as it is written. */
@@ -63,94 +94,135 @@ public record SpecChanges(List<String> labels, boolean hasTemporal) {
         || replacement.substitute().filter(one -> TermSyntax.isTemporal(one.body())).isPresent();
   }
 
-  private static List<Replacement> bounds(
-      List<Replacement> replacements, SmallModelConfig exact, TheoremGroup group) {
-    Map<Replacement, List<Term>> conditions = new LinkedHashMap<>();
-    replacements.forEach(
-        one -> inclusions(one, exact.proof()).ifPresent(all -> conditions.put(one, all)));
-    if (conditions.isEmpty()) {
-      return List.of();
-    }
-    List<Claim> claims =
-        conditions.values().stream()
-            .flatMap(List::stream)
-            .map(formula -> new Claim("the bound", Claim.Kind.INITIALLY, formula, false))
-            .toList();
-    try (TlcModel model = new TlcModel(exact, group.withClaims(claims))) {
-      List<Replacement> bounds = new ArrayList<>();
-      for (Map.Entry<Replacement, List<Term>> one : conditions.entrySet()) {
-        if (allHold(one.getValue(), one.getKey(), model, exact)) {
-          bounds.add(one.getKey());
-        }
-      }
-      return bounds;
+  private static List<String> invalidChoices(SmallModelConfig config, TheoremGroup group) {
+    try (TlcModel model = new TlcModel(config, group.withClaims(List.of()))) {
+      return model.invalidChoices();
     } catch (SpecException | TranslationException beyondTlc) {
-      return List.of();
+      return List.of(); // The search for a witness warns that it cannot use these values.
     }
   }
 
-  private static boolean allHold(
-      List<Term> inclusions, Replacement replacement, TlcModel model, SmallModelConfig exact) {
-    try {
-      if (replacement.value().isEmpty()) {
-        SpecState any = model.state(Map.of());
-        return model.allHold(inclusions, any, any);
-      }
-      // TLC cannot know a definition and its assigned value at once, so the solver compares them.
-      Map<String, TlaValue> values = new HashMap<>(model.constants());
-      values.put(replacement.label(), replacement.value().get());
-      return inclusions.stream()
-          .allMatch(one -> AssumptionProver.proves(exact.solver().orElseThrow(), one, values));
-    } catch (SpecException | BoundedUniverse.TooLargeException undecided) {
-      return false;
+  private static boolean replacesInfiniteSet(Replacement replacement, Proof proof) {
+    InfiniteSetNarrowing narrowing = new InfiniteSetNarrowing(proof.module(), Set.of());
+    int arity = replacement.substitute().map(one -> one.parameters().size()).orElse(0);
+    return !replacement.originals().isEmpty()
+        && (replacement.substitute().isPresent() || replacement.value().isPresent())
+        && replacement.originals().stream()
+            .allMatch(one -> narrowing.isInfinite(one.body()) && one.parameters().size() == arity);
+  }
+
+  /** Returns whether each replacement is a subset of its original, and omits the undecided ones. */
+  private static Map<Replacement, Boolean> decideInclusions(
+      List<Replacement> replacements, SmallModelConfig exact, TheoremGroup group) {
+    Map<Replacement, Term> inclusions = new LinkedHashMap<>();
+    replacements.forEach(one -> inclusions.put(one, inclusion(one, exact.proof(), group.place())));
+    inclusions
+        .values()
+        .removeIf(one -> !TermSyntax.isConstant(one) || TermSyntax.hasFreeNames(one));
+    if (inclusions.isEmpty()) {
+      return Map.of();
     }
+    List<Term> formulas = List.copyOf(inclusions.values());
+    // The model evaluates premises as they are written, whereas it may weaken claims.
+    try (TlcModel model =
+        new TlcModel(
+            exact,
+            new TheoremGroup(
+                group.place(), formulas, List.of(), List.of(), List.of(), List.of()))) {
+      Map<Replacement, Boolean> decided = new HashMap<>();
+      inclusions.forEach(
+          (one, formula) ->
+              decide(formula, one, model, exact).ifPresent(holds -> decided.put(one, holds)));
+      return decided;
+    } catch (SpecException | TranslationException beyondTlc) {
+      return Map.of();
+    }
+  }
+
+  private static Optional<Boolean> decide(
+      Term inclusion, Replacement replacement, TlcModel model, SmallModelConfig exact) {
+    if (replacement.value().isPresent()) {
+      // In TLC, S = {…} hides the original definition of S, so the solver checks the inclusion
+      // instead.
+      return askSolver(inclusion, replacement, model, exact);
+    }
+    try {
+      SpecState any = model.state(Map.of());
+      return Optional.of(model.holds(inclusion, any, any));
+    } catch (SpecException beyondTlc) {
+      return askSolver(inclusion, replacement, model, exact);
+    }
+  }
+
+  private static Optional<Boolean> askSolver(
+      Term inclusion, Replacement replacement, TlcModel model, SmallModelConfig exact) {
+    try {
+      Map<String, TlaValue> values = new HashMap<>(model.constants());
+      replacement.value().ifPresent(value -> values.put(replacement.label(), value));
+      return Stream.of(inclusion, TermBuilders.operation(Operator.NOT, inclusion))
+          .filter(one -> AssumptionProver.proves(exact.solver().orElseThrow(), one, values))
+          .findFirst()
+          .map(inclusion::equals);
+    } catch (SpecException | BoundedUniverse.TooLargeException undecided) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the formula which says that a replacement is a subset of the original in every use. */
+  private static Term inclusion(Replacement replacement, Proof proof, Term.Place place) {
+    List<Term> all = new ArrayList<>();
+    for (Definition set : replacement.originals()) {
+      if (set.parameters().isEmpty()) {
+        all.add(inclusionAt(new Term.Call(set, List.of(), place), replacement));
+      } else if (set.name().matches("(.*!)?Seq")) {
+        // The actual arguments of Seq are often infinite, and it treats all elements alike.
+        Term sample = TermBuilders.operation(Operator.SET, new Term.Text("any element", place));
+        all.add(inclusionAt(new Term.Call(set, List.of(sample), place), replacement));
+      } else {
+        proof
+            .theorems()
+            .forEach(one -> all.addAll(inclusionsIn(one.statement().formula(), set, replacement)));
+      }
+    }
+    return new Term.Operation(all.isEmpty() ? Operator.TRUE : Operator.AND, all, place);
+  }
+
+  private static Term inclusionAt(Term.Call use, Replacement replacement) {
+    Term subset =
+        replacement
+            .substitute()
+            .<Term>map(one -> new Term.Call(one, use.arguments(), use.place()))
+            .orElseGet(() -> TermBuilders.constant(replacement.label()));
+    return TermBuilders.operation(Operator.SUBSETEQ, subset, use);
   }
 
   /**
-   * Returns the constant formulas that must hold if a replacement is a bound. The result is empty
-   * if no such formulas can show that it is one.
+   * Returns an inclusion for each call of a set in a term, quantified over the names bound around
+   * it.
    */
-  private static Optional<List<Term>> inclusions(Replacement replacement, Proof proof) {
-    InfiniteSetNarrowing narrowing = new InfiniteSetNarrowing(proof.module(), Set.of());
-    if (replacement.originals().isEmpty()
-        || (replacement.substitute().isEmpty() && replacement.value().isEmpty())) {
-      return Optional.empty();
+  private static List<Term> inclusionsIn(Term term, Definition set, Replacement replacement) {
+    if (TermSyntax.callsOf(set, term).isEmpty()) {
+      return List.of();
     }
-    List<Term> inclusions = new ArrayList<>();
-    for (Definition original : replacement.originals()) {
-      int arity = replacement.substitute().map(one -> one.parameters().size()).orElse(0);
-      if (!narrowing.isInfinite(original.body()) || arity != original.parameters().size()) {
-        return Optional.empty();
-      }
-      for (Term.Call use : uses(original, proof)) {
-        Term subset =
-            replacement
-                .substitute()
-                .<Term>map(one -> new Term.Call(one, use.arguments(), use.place()))
-                .orElseGet(() -> TermBuilders.constant(replacement.label()));
-        inclusions.add(TermBuilders.operation(Operator.SUBSETEQ, subset, use));
+    List<Term> all = new ArrayList<>();
+    for (Term part : TermSyntax.parts(term)) {
+      for (Term inner : inclusionsIn(part, set, replacement)) {
+        all.add(
+            term instanceof Term.Binder binder
+                    && part.equals(binder.body())
+                    && TermSyntax.hasFreeNames(inner)
+                ? new Term.Binder(Term.Binder.Kind.FORALL, binder.bounds(), inner, term.place())
+                : inner);
       }
     }
-    return inclusions.stream()
-            .allMatch(one -> TermSyntax.isConstant(one) && !TermSyntax.hasFreeNames(one))
-        ? Optional.of(inclusions)
-        : Optional.empty();
-  }
-
-  /** Returns the calls of a definition for which it is compared with its replacement. */
-  private static List<Term.Call> uses(Definition set, Proof proof) {
-    Term.Place place = set.body().place();
-    if (set.parameters().isEmpty()) {
-      return List.of(new Term.Call(set, List.of(), place));
+    if (term instanceof Term.Call call) {
+      if (call.definition().equals(set)) {
+        all.add(inclusionAt(call, replacement));
+      }
+      for (Term inner : inclusionsIn(call.definition().body(), set, replacement)) {
+        all.add(TermSyntax.hasFreeNames(inner) ? TermBuilders.withBody(call, inner) : inner);
+      }
     }
-    if (set.name().matches("(.*!)?Seq")) {
-      // The actual arguments of Seq are often infinite, and it treats all elements alike.
-      Term sample = TermBuilders.operation(Operator.SET, new Term.Text("any element", place));
-      return List.of(new Term.Call(set, List.of(sample), place));
-    }
-    return proof.theorems().stream()
-        .flatMap(theorem -> TermSyntax.callsOf(set, theorem.statement().formula()).stream())
-        .distinct()
-        .toList();
+    return all.stream().distinct().toList();
   }
 }

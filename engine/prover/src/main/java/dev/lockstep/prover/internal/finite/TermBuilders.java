@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.finite;
 
 import dev.lockstep.prover.internal.translation.TermSyntax;
+import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
@@ -53,6 +54,13 @@ final class TermBuilders {
     return withParts(
         term,
         IntStream.range(0, parts.size()).mapToObj(i -> change.apply(i, parts.get(i))).toList());
+  }
+
+  /** Returns a call with the same arguments, of a copy of the definition that has another body. */
+  static Term withBody(Term.Call call, Term body) {
+    Definition old = call.definition();
+    return new Term.Call(
+        new Definition(old.name(), old.parameters(), body), call.arguments(), call.place());
   }
 
   static Term operation(Operator operator, Term... operands) {

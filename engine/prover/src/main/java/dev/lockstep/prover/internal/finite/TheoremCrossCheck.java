@@ -82,6 +82,11 @@ final class TheoremCrossCheck {
     return attempt(config).violation();
   }
 
+  /** Returns whether a search visits all states of a configuration, and finds no violation. */
+  boolean holdsInAllStates(SmallModelConfig config) throws InterruptedException {
+    return attempt(config).check().filter(ModelCheckResult::complete).isPresent();
+  }
+
   /** Formats an error on one line, and removes the name of the generated definition. */
   private static String readable(String error) {
     return error.strip().replaceAll("\\s+", " ").replaceFirst("cannot evaluate Small_\\d+_*: ", "");

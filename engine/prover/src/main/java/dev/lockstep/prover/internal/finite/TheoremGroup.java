@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * @param premises the premises that involve only constants
  * @param restrictions the formulas that every state or step must satisfy in addition to the
  *     next-state relations
- * @param otherConjuncts the further temporal conditions that the theorems put on behaviours, except
- *     for fairness that evidently excludes no finite run
+ * @param otherConjuncts the further temporal conditions that the theorems put on behaviours, or an
+ *     empty list if together they evidently exclude no finite run
  * @param claims the claims of the theorems, including the conclusions of lemmas
  * @param conclusions the conclusions of the theorems, as they are written
  */
@@ -69,15 +69,20 @@ record TheoremGroup(
       Term inner =
           TermSyntax.is(conjunct, Operator.ALWAYS) ? TermSyntax.operand(conjunct, 0) : conjunct;
       if (TermSyntax.isTemporal(inner)) {
-        if (!FairnessAnalysis.isFairnessOf(conjunct, relations.getFirst(), proof.module())) {
-          otherConjuncts.add(conjunct);
-        }
+        otherConjuncts.add(conjunct);
       } else if (!TermSyntax.is(inner, Operator.STEP_OR_STUTTER)
           || relations.stream()
               .map(TermSyntax::unfold)
               .noneMatch(TermSyntax.unfold(TermSyntax.operand(inner, 0))::equals)) {
         restrictions.add(inner);
       }
+    }
+    // Even the fairness of an action of Next can force a step that another conjunct forbids.
+    if (restrictions.isEmpty()
+        && otherConjuncts.stream()
+            .allMatch(
+                one -> FairnessAnalysis.isFairnessOf(one, relations.getFirst(), proof.module()))) {
+      otherConjuncts.clear();
     }
     Map<Object, Claim> claims = new LinkedHashMap<>();
     Stream.concat(

@@ -4,6 +4,7 @@ import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.solver.SmtSolver;
+import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
@@ -72,6 +73,12 @@ final class TlcModel implements AutoCloseable {
   }
 
   TlcModel(SmallModelConfig config, TheoremGroup group, StateLimit limit) throws SpecException {
+    this(config, group, limit, Optional.empty());
+  }
+
+  private TlcModel(
+      SmallModelConfig config, TheoremGroup group, StateLimit limit, Optional<Term> action)
+      throws SpecException {
     this.proof = config.proof();
     this.group = group;
     this.limit = limit;
@@ -84,7 +91,8 @@ final class TlcModel implements AutoCloseable {
         .skip(1)
         .takeWhile(
             part ->
-                !narrowing.isUnbounded(part.next())
+                action.isEmpty()
+                    && !narrowing.isUnbounded(part.next())
                     && part.init().stream().noneMatch(narrowing::isUnbounded))
         .forEach(parts::add);
     this.variables =
@@ -100,7 +108,11 @@ final class TlcModel implements AutoCloseable {
             .toList();
     String configText =
         config.text(
-            defineInit(text, narrowing, parts), defineNext(text, narrowing, parts), constraints);
+            defineInit(text, narrowing, parts),
+            action.isPresent()
+                ? defineAction(text, action.get())
+                : defineNext(text, narrowing, parts),
+            constraints);
     group
         .claims()
         .forEach(
@@ -134,6 +146,12 @@ final class TlcModel implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  /** Loads a model without histories, whose steps are exactly those of the given action. */
+  static TlcModel ofAction(SmallModelConfig config, TheoremGroup group, Term action)
+      throws SpecException {
+    return new TlcModel(config, group, StateLimit.of(config.proof()), Optional.of(action));
   }
 
   /** Loads the model, and tries again without TLC's check if an assumption may be beyond TLC. */
@@ -255,6 +273,17 @@ final class TlcModel implements AutoCloseable {
         : text.define("MC" + relation, relation + " /\\ " + String.join(" /\\ ", rest));
   }
 
+  private String defineAction(SmallModelWriter text, Term action) {
+    if (!hasValue(action)) {
+      throw new TranslationException(
+          action.place(), "this action uses a variable that is not in the main spec.");
+    }
+    return text.define(
+        Stream.concat(
+                Stream.of(text.format(action)), otherVariables().map(name -> name + "' = FALSE"))
+            .collect(Collectors.joining(" /\\ ")));
+  }
+
   private void define(SmallModelWriter text, Term term, UnaryOperator<Term> change) {
     if (hasValue(term)) {
       names.put(
@@ -325,14 +354,17 @@ final class TlcModel implements AutoCloseable {
         return false;
       }
     }
-    return choicesAreValid(any) && allHold(group.premises(), any, any);
+    return invalidChoices().isEmpty() && allHold(group.premises(), any, any);
   }
 
-  private boolean choicesAreValid(SpecState any) throws SpecException {
+  /** Returns the names of the unbounded {@code CHOOSE}s whose values break their conditions. */
+  List<String> invalidChoices() throws SpecException {
+    SpecState any = state(Map.of());
+    List<String> invalid = new ArrayList<>();
     for (Map.Entry<String, Term> choice : choices.entrySet()) {
       try {
         if (!holds(choice.getValue(), any, any)) {
-          return false;
+          invalid.add(choice.getKey());
         }
       } catch (SpecException cannotEnumerate) {
         // A model value that occurs in no constant cannot be in any set that is built from the
@@ -344,7 +376,7 @@ final class TlcModel implements AutoCloseable {
         }
       }
     }
-    return true;
+    return invalid;
   }
 
   /**
@@ -377,6 +409,13 @@ final class TlcModel implements AutoCloseable {
     return spec.successors(from, new SingleActionFilter(action)).stream()
         .filter(step -> step.action().name().equals(action))
         .toList();
+  }
+
+  /**
+   * Returns the targets of all steps, including those that are not {@linkplain #allows allowed}.
+   */
+  List<SpecState> successors(SpecState from) throws SpecException {
+    return spec.successors(from).stream().map(SpecStep::target).distinct().toList();
   }
 
   private record SingleActionFilter(String action) implements ActionFilter {
@@ -451,7 +490,10 @@ final class TlcModel implements AutoCloseable {
     return new ProofCounterexample(claim.name(), constants(), states);
   }
 
-  /** Returns the name of an action in a run. An undivided relation appears under its own name. */
+  /**
+   * Returns the name of an action in a run. If the next-state relation is a single action, this is
+   * the name of the relation.
+   */
   private String displayName(String action) {
     String name = originalName(action);
     return name.equals("Next")

@@ -212,14 +212,17 @@ final class Inference {
     if (run.isPresent()) {
       Map<String, TlaValue> constants = run.get().getFirst().instance().constants();
       SpecChanges changes = small.specChanges();
-      small
-          .confirm(constants, run.get().stream().map(spec::values).toList())
-          .ifPresentOrElse(
-              found -> reportViolation(found, changes),
-              () ->
-                  report.note(
-                      "A goal seems false or undefined in a run with the constants %s, but TLC does not confirm a violation. An ASSUME may be missing; lockstep check may say more."
-                          .formatted(constants)));
+      Optional<ProofCounterexample> found =
+          small.confirm(constants, run.get().stream().map(spec::values).toList());
+      if (found.isPresent()) {
+        reportViolation(found.get(), changes);
+      } else {
+        String unconfirmed =
+            ("A goal seems false or undefined in a run with the constants %s, but TLC does not"
+                 + " confirm a violation. An ASSUME may be missing; lockstep check may say more.")
+                .formatted(constants);
+        report.note(small.unconfirmedViolationNote().orElse(unconfirmed));
+      }
     }
     return run.isPresent();
   }
@@ -227,6 +230,7 @@ final class Inference {
   private void reportViolation(ProofCounterexample run, SpecChanges changes) {
     if (goal.isOfTheorems() || changes.labels().isEmpty()) {
       report.setViolation(run);
+      changes.ignoredBoundsNote().ifPresent(report::note);
     } else {
       report.note(changes.explanation(run));
     }

@@ -239,14 +239,20 @@ public final class ProofRun {
       notes.add(changes.explanation(violation.orElseThrow()));
       return Verdict.INCONCLUSIVE;
     }
+    if (verdict == Verdict.VIOLATED) {
+      changes.ignoredBoundsNote().ifPresent(notes::add);
+    }
     if (verdict != Verdict.HOLDS) {
       return verdict;
     }
     if (!acceptsReplacements(model, changes)) {
       return Verdict.INCONCLUSIVE;
     }
-    // The catalog reports only theorems, and uses lemmas merely as steps towards them.
     if (source.protocolSpec().isEmpty()) {
+      List<String> uncovered = model.uncoveredBounds(changes);
+      uncovered.forEach(label -> warnings.add(replacementWarning(label, config)));
+      replaced = Stream.concat(changes.labels().stream(), uncovered.stream()).toList();
+      // The catalog reports only theorems, and uses lemmas merely as steps towards them.
       checkLemmasAsStated(request, chosen.proof());
     }
     return verdict;
@@ -266,7 +272,7 @@ public final class ProofRun {
   private boolean acceptsReplacements(SmallModel model, SpecChanges changes)
       throws InterruptedException {
     // The small model is built from the parts of a temporal formula, so it cannot replace one.
-    if (changes.hasTemporal() || (isAboutConfiguredSpec() && !changes.labels().isEmpty())) {
+    if (changes.hasTemporal() || (isAboutConfiguredSpec() && !changes.mayAllBeBounds())) {
       notes.add(changes.explanation());
       return false;
     }
@@ -439,6 +445,7 @@ public final class ProofRun {
     if (violation.isPresent()) {
       return Verdict.VIOLATED;
     }
+    ofClaims.flatMap(SmallModel::unconfirmedViolationNote).ifPresent(notes::add);
     if (outcomes.size() < total) {
       notes.add(
           "The prover stopped after these open obligations; --all tries the other "

@@ -215,6 +215,14 @@ final class SmallModelTest {
       value = {
         "Go(1); WF_x(Go(2)); false",
         "Go(1); WF_x(Go(1)); true",
+        "x < 20000 /\\ Up; WF_x(x < 20000 /\\ Up) /\\ WF_x(x = 20000 /\\ Go(0)); false",
+        "x < 2000 /\\ Up; WF_x(x < 2000 /\\ Up) /\\ WF_x(x = 2001 /\\ Go(0)); true",
+        "Up; WF_x(x = 1 /\\ Up) /\\ [][x' # 2]_x; false",
+        "Up; WF_x(x = 1 /\\ Up) /\\ [](x # 2); false",
+        "Up; WF_x(x = 1 /\\ Up) /\\ [][x' # 3]_x; true",
+        "\\E n \\in Nat : Go(n); WF_x(Go(x + 1)); true",
+        "Go(1) \\/ Go(2); WF_x(x = 1 /\\ Go(2)) /\\ SF_x(x = 2 /\\ Go(3)); false",
+        "\\E n \\in 1..2 : Go(n); SF_x(x > 0 /\\ Go(3 - x)); true",
         "\\E n \\in 1..2 : Go(n); WF_x(x > 0 /\\ Go(3 - x)); true",
         "\\E n \\in 1..2 : Go(n); WF_x(Go(x + 2)); false",
         "\\E n \\in {x + 1} : Go(n); \\A k \\in 1..3 : WF_x(k \\in {x + 1} /\\ Go(k)); true",
@@ -224,7 +232,7 @@ final class SmallModelTest {
         "\\E n \\in 1..2 : Go(n); \\A k \\in (1..2) \\ {1} : WF_x(Go(k)); true",
         "Go(1) \\/ \\E n \\in {} : Go(2); WF_x(Go(2)); false"
       })
-  void fairness_is_ignored_only_for_arguments_that_next_allows(
+  void run_is_a_violation_only_if_it_extends_to_a_fair_behaviour(
       String next, String fairness, boolean violated) throws Exception {
     String module =
         COUNTER
