@@ -187,8 +187,8 @@ public final class FairnessAnalysis {
   }
 
   private boolean isAtMost(TermClosure low, TermClosure high) {
-    return low.unfold().term() instanceof Term.Numeral a
-            && high.unfold().term() instanceof Term.Numeral b
+    return (low.unfold().term() instanceof Term.Numeral a
+            && high.unfold().term() instanceof Term.Numeral b)
         ? a.value().compareTo(b.value()) <= 0
         : areSame(low, high);
   }
