@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.comparison.ComparableOutcome.OutcomeWithFallback;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +35,9 @@ class GeneratedSpecsTest {
     for (int workers : List.of(1, 3)) {
       OutcomeWithFallback answer = ComparableOutcome.check(source, Engine.AUTO, workers);
       ComparableOutcome found = answer.outcome();
-      if (!found.equals(expected) && (workers == 1 || !isRace(expected, answer))) {
+      if (!found.equals(expected)
+          && !breakDifferentConjuncts(expected, found, folder)
+          && (workers == 1 || !isRace(expected, answer))) {
         findings.recordDifference(
             "with %d workers %s, but for TLC %s".formatted(workers, answer, expected));
       } else if (answer.fallback().isPresent()) {
@@ -43,6 +47,23 @@ class GeneratedSpecsTest {
         findings.recordAgreement(found.verdict());
       }
     }
+  }
+
+  /**
+   * Returns whether two lassos violate different conjuncts of the temporal property. Each engine
+   * may find any violating lasso, and the kind of the violation depends on whether the conjunct
+   * that is false on it comes from an instance.
+   */
+  private static boolean breakDifferentConjuncts(
+      ComparableOutcome one, ComparableOutcome other, Path folder) throws IOException {
+    return List.of(one.property(), other.property())
+            .containsAll(List.of("REFINEMENT Temporal", "TEMPORAL_PROPERTY Temporal"))
+        && Files.readAllLines(folder.resolve("Generated.tla")).stream()
+            .anyMatch(
+                line ->
+                    line.startsWith("Temporal ==")
+                        && line.contains("!Fair")
+                        && line.contains("/\\"));
   }
 
   /**
