@@ -279,9 +279,15 @@ final class WrongSpecsTest {
   private Proof proofOfTwin(SpecFiles files, Model twin, Map<String, String> mistake)
       throws Exception {
     String proof = files.protocol().proofModule();
+    // The twin's own module may define names that the proof defines too, such as HistorySpec.
+    ModuleTree model = ModuleTrees.parse(twin.module(), List.of(files.directory()), Map.of());
+    String extended =
+        mistake.values().stream()
+            .map(name -> model.definitions().get(name).body().place().module() + ", ")
+            .distinct()
+            .collect(Collectors.joining("", "", proof));
     Files.writeString(
-        folder.resolve("Both.tla"),
-        "---- MODULE Both ----\nEXTENDS " + twin.module() + ", " + proof + "\n====\n");
+        folder.resolve("Both.tla"), "---- MODULE Both ----\nEXTENDS " + extended + "\n====\n");
     ModuleTree both =
         ModuleTrees.parse("Both", List.of(folder, files.directory()), overrides(files, mistake));
     Set<String> modules = ExtendedModules.of(proof, List.of(files.directory())).keySet();
@@ -458,6 +464,7 @@ final class WrongSpecsTest {
     try {
       return withLargeStack(() -> solve(proof.call(), order));
     } catch (TranslationException refusal) {
+      System.out.println("The prover refuses a wrong spec: " + refusal.getMessage());
       return ProofStatus.REFUSED;
     }
   }
