@@ -1,5 +1,7 @@
 package dev.lockstep.cli.internal.prove;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,6 +127,40 @@ final class ProofScopeTest {
     prove(body + "THEOREM Fair => []One", "", option)
         .assertInconclusive()
         .contains("A run that violates One was found, but");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "WF_<<x, h>>(Stay); false",
+        "WF_x(Stay); true",
+        "\\A n \\in {x} : WF_x(Go(n)); false",
+        "Each({x}); false",
+        "Each({0}); true",
+        "Mapped!Fair; false",
+        "Renamed!Fair; true"
+      })
+  void fairness_that_only_resembles_an_action_of_next_may_exclude_a_run(
+      String fairness, boolean violated) throws IOException {
+    write("Base", "VARIABLE v\nFair == WF_v(v = 0 /\\ v' = 1)");
+    String body =
+        """
+        EXTENDS Integers
+        VARIABLES x, h
+        Mapped == INSTANCE Base WITH v <- 0
+        Renamed == INSTANCE Base WITH v <- x
+        Stay == x = 1 /\\ x' = 1
+        Go(n) == x' = n
+        Each(S) == \\A n \\in S : WF_x(n # x /\\ S = {1} /\\ Go(0))
+        Next == x' = 1 \\/ Stay \\/ \\E n \\in {x} : Go(n)
+        Spec == x = 0 /\\ [][Next]_x /\\ %s
+        History == h = 0 /\\ [][h' = h]_<<x, h>>
+        THEOREM Spec /\\ History => [](x = 0)
+        """
+            .formatted(fairness);
+
+    assertThat(prove(body, "").out()).contains(violated ? "My  violated" : "My  not proved");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.finite;
 
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.prover.internal.translation.FairnessAnalysis;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
@@ -44,16 +45,14 @@ final class FairContinuation {
    * Returns whether the group's {@link TheoremGroup#otherConjuncts} are all fairness conditions.
    */
   static boolean canBeTested(TheoremGroup group) {
-    return group.otherConjuncts().stream().allMatch(FairContinuation::isFairness);
+    return group.otherConjuncts().stream()
+        .allMatch(one -> isFairness(one) && FairnessAnalysis.hasConstantRanges(one));
   }
 
   private static boolean isFairness(Term formula) {
     return switch (formula) {
       case Term.Call call -> isFairness(call.definition().body());
-      case Term.Binder all ->
-          all.kind() == Term.Binder.Kind.FORALL
-              && all.bounds().stream().map(Term.Bound::set).allMatch(TermSyntax::isConstant)
-              && isFairness(all.body());
+      case Term.Binder all -> all.kind() == Term.Binder.Kind.FORALL && isFairness(all.body());
       case Term.Operation and when and.operator() == Operator.AND ->
           and.operands().stream().allMatch(FairContinuation::isFairness);
       default ->

@@ -212,7 +212,7 @@ final class SmallModelWriter {
       case PRIME -> x.getFirst() + "'";
       case STEP_OR_STUTTER -> "[" + x.get(0) + "]_(" + x.get(1) + ")";
       case STEP_AND_CHANGE -> "<<" + x.get(0) + ">>_(" + x.get(1) + ")";
-      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS ->
+      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS, MAPPED_FAIRNESS ->
           throw new TranslationException(
               operation.place(), "a temporal formula has no value in a step.");
     };

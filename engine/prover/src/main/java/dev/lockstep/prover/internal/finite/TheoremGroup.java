@@ -79,6 +79,7 @@ record TheoremGroup(
     }
     // Even the fairness of an action of Next can force a step that another conjunct forbids.
     if (restrictions.isEmpty()
+        && otherConjuncts.stream().noneMatch(one -> usesHistory(one, proof))
         && otherConjuncts.stream()
             .allMatch(
                 one -> FairnessAnalysis.isFairnessOf(one, relations.getFirst(), proof.module()))) {
@@ -101,6 +102,12 @@ record TheoremGroup(
         otherConjuncts,
         List.copyOf(claims.values()),
         theorems.stream().map(one -> TermSyntax.operand(one.statement().formula(), 1)).toList());
+  }
+
+  private static boolean usesHistory(Term formula, Proof proof) {
+    List<String> own = TermSyntax.variablesIn(proof.specifications().getFirst().subscript());
+    return TermSyntax.mentions(
+        formula, part -> part instanceof Term.Variable variable && !own.contains(variable.name()));
   }
 
   TheoremGroup withClaims(List<Claim> others) {

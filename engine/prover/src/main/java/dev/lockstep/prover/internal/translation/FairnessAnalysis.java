@@ -36,7 +36,28 @@ public final class FairnessAnalysis {
 
   /** Returns whether a formula consists only of fairness conditions on actions of {@code next}. */
   public static boolean isFairnessOf(Term formula, Term next, ModuleTree module) {
-    return new FairnessAnalysis(module, next).isFairness(TermClosure.of(formula));
+    return hasConstantRanges(formula)
+        && new FairnessAnalysis(module, next).isFairness(TermClosure.of(formula));
+  }
+
+  /**
+   * Returns whether the quantifiers around fairness conditions range over constant sets. Any other
+   * set is evaluated in the initial state, and may have different elements when a step is taken.
+   */
+  public static boolean hasConstantRanges(Term formula) {
+    return hasConstantRanges(TermClosure.of(formula));
+  }
+
+  private static boolean hasConstantRanges(TermClosure written) {
+    TermClosure formula = written.unfold();
+    if (formula.term() instanceof Term.Binder all) {
+      return all.bounds().stream()
+              .map(bound -> formula.with(bound.set()))
+              .noneMatch(set -> set.anyTerm(term -> !TermSyntax.isConstant(term)))
+          && hasConstantRanges(formula.with(all.body()));
+    }
+    return !formula.is(Operator.AND)
+        || formula.operands().stream().allMatch(FairnessAnalysis::hasConstantRanges);
   }
 
   private void assume(TermClosure fact) {

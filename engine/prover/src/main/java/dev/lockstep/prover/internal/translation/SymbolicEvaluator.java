@@ -323,7 +323,7 @@ public final class SymbolicEvaluator {
       case FOLD_SEQUENCE -> new FoldEvaluation(this, operands).foldSequence();
       case SELECT_SEQ -> new FoldEvaluation(this, operands).selectSeq();
       case CHOOSE_OUTSIDE -> throw unboundedChoice(scope.place());
-      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS ->
+      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS, MAPPED_FAIRNESS ->
           throw new TranslationException(
               scope.place(),
               "only invariants []P, action properties [][A]_v and initial conditions can be proved."

@@ -24,7 +24,8 @@ public final class TermSyntax {
           Operator.EVENTUALLY,
           Operator.LEADS_TO,
           Operator.WEAK_FAIRNESS,
-          Operator.STRONG_FAIRNESS);
+          Operator.STRONG_FAIRNESS,
+          Operator.MAPPED_FAIRNESS);
 
   private TermSyntax() {}
 

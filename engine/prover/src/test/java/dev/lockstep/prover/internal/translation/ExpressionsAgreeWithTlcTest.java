@@ -129,7 +129,8 @@ final class ExpressionsAgreeWithTlcTest {
             Operator.EVENTUALLY,
             Operator.LEADS_TO,
             Operator.WEAK_FAIRNESS,
-            Operator.STRONG_FAIRNESS);
+            Operator.STRONG_FAIRNESS,
+            Operator.MAPPED_FAIRNESS);
   }
 
   private static String module(RandomExpressions random, List<Expression> expressions) {

@@ -105,5 +105,10 @@ public enum Operator {
   EVENTUALLY,
   LEADS_TO,
   WEAK_FAIRNESS,
-  STRONG_FAIRNESS
+  STRONG_FAIRNESS,
+  /**
+   * {@code WF} or {@code SF} in an instance that does more than rename variables. The operands do
+   * not determine when the action is enabled, because that is decided before the substitution.
+   */
+  MAPPED_FAIRNESS
 }

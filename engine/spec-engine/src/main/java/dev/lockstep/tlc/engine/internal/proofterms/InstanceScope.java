@@ -4,9 +4,13 @@ import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Term.Parameter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SymbolNode;
@@ -50,8 +54,16 @@ final class InstanceScope {
 
   private final Map<Instance, InstanceScope> instances = new HashMap<>();
 
+  /** Whether each instance in the chain replaces its variables with distinct variables. */
+  final boolean onlyRenamesVariables;
+
   InstanceScope(String prefix) {
+    this(prefix, /* onlyRenamesVariables= */ true);
+  }
+
+  private InstanceScope(String prefix, boolean onlyRenamesVariables) {
     this.prefix = prefix;
+    this.onlyRenamesVariables = onlyRenamesVariables;
   }
 
   /** Returns the scope of an instance that is declared in this scope, creating it on first use. */
@@ -60,7 +72,9 @@ final class InstanceScope {
     return instances.computeIfAbsent(
         new Instance(substitutions, formals),
         unused -> {
-          InstanceScope inner = new InstanceScope(prefix + qualifier);
+          InstanceScope inner =
+              new InstanceScope(
+                  prefix + qualifier, onlyRenamesVariables && isRenaming(substitutions));
           inner.instanceParameters.addAll(instanceParameters);
           formals.forEach(
               formal -> inner.instanceParameters.add(new InstanceParameter(formal, this)));
@@ -70,5 +84,18 @@ final class InstanceScope {
               each -> inner.substitutes.put(each.getOp(), new Substitute(each.getExpr(), this)));
           return inner;
         });
+  }
+
+  private static boolean isRenaming(List<Subst> substitutions) {
+    Set<SymbolNode> targets = new HashSet<>();
+    for (Subst each : substitutions) {
+      if (each.getOp().getKind() == ASTConstants.VariableDeclKind
+          && !(each.getExpr() instanceof OpApplNode use
+              && use.getOperator().getKind() == ASTConstants.VariableDeclKind
+              && targets.add(use.getOperator()))) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -115,6 +115,10 @@ final class SymbolTranslator {
           : expressions.unsupported("ENABLED in an instantiated module", place);
     }
     Operator operator = OperatorNames.ofLanguage(SanyNodes.name(symbol));
+    if ((operator == Operator.WEAK_FAIRNESS || operator == Operator.STRONG_FAIRNESS)
+        && !scope.onlyRenamesVariables) {
+      return new Term.Operation(Operator.MAPPED_FAIRNESS, arguments, place);
+    }
     return operator == null
         ? expressions.unsupported("the operator " + SanyNodes.name(symbol), place)
         : new Term.Operation(operator, arguments, place);
