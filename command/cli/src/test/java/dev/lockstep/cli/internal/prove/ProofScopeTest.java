@@ -251,6 +251,20 @@ final class ProofScopeTest {
   }
 
   @Test
+  void the_spec_of_a_theorem_keeps_its_further_conjuncts() throws IOException {
+    write("Base", BALLOTS);
+    String body =
+        """
+        EXTENDS Base
+        Loose == Init /\\ [][Next \\/ x' = 0]_x
+        Own == Loose /\\ [][x' # 0]_x
+        THEOREM Own => []Inv
+        """;
+
+    prove(body, "", "--invariant", "Inv").assertInconclusive();
+  }
+
+  @Test
   void generated_names_neither_collide_with_the_users_nor_hide_them() throws IOException {
     String body =
         BALLOTS

@@ -87,10 +87,17 @@ public record DefaultSpec(Term formula, String text) {
     if (candidates.stream().allMatch(inherited::isSameAs)) {
       return usual;
     }
-    for (Map.Entry<String, Specification> one : defined.entrySet()) {
-      if (!stated.isEmpty() && stated.stream().allMatch(one.getValue()::isSameAs)) {
-        return named(module, one.getKey());
-      }
+    List<String> matching =
+        defined.entrySet().stream()
+            .filter(one -> !stated.isEmpty() && stated.stream().allMatch(one.getValue()::isSameAs))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!matching.isEmpty()) {
+      // These specs may differ in further conjuncts, so prefer one that a theorem names.
+      List<String> names = stated.stream().map(Specification::name).toList();
+      return named(
+          module,
+          matching.stream().filter(names::contains).findFirst().orElse(matching.getFirst()));
     }
     throw new TranslationException(
         start(module),
