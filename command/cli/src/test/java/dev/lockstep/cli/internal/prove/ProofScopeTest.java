@@ -180,6 +180,40 @@ final class ProofScopeTest {
         .assertSucceeded();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "x \\in Nat /\\ {x} \\subseteq Ballot; K = 1 Nat <- Many; My  proved (",
+        "CASE x > 1 -> x \\in Nat [] OTHER -> x = 1; K = 1 Nat <- Many; My  proved (",
+        "\\A n \\in Ballot : x + n > 0; K = 1 Ballot <- Many; My  proved (",
+        "\\E n \\in Ballot : n = x + 1; K = 1 Ballot <- Many; not as configured",
+        "TRUE; K <- Least Ballot <- FromK Other <- Few; not as configured",
+        "TRUE; K = 1 Ballot <- Filtered Above <- AnyWide; The configuration replaces Above"
+      })
+  void a_bound_may_also_change_a_claim_or_another_bound(String claim, String entries, String result)
+      throws IOException {
+    String body =
+        BALLOTS
+            + """
+            CONSTANT K
+            ASSUME K \\in Int
+            Many == 1..9000
+            Other == Nat
+            Least == IF 3 \\in Other THEN 1 ELSE 0
+            FromK == K..2
+            Above(n) == {k \\in Nat : k > n}
+            AnyWide(n) == Wide
+            Filtered == {k \\in Wide : k \\in Above(0)}
+            Step == IF x < 9000 THEN x' = x + 1 ELSE Next
+            Goal == x > 0 /\\ %s
+            """
+                .formatted(claim);
+
+    assertThat(prove(body, "INIT Init NEXT Step CONSTANT " + entries, "--invariant", "Goal").out())
+        .contains(result);
+  }
+
   @Test
   void a_bound_that_enables_a_violating_step_is_not_proved() throws IOException {
     String body = BALLOTS + "Guarded == x' = IF 3 \\notin Ballot THEN 0 ELSE 1";

@@ -4,6 +4,7 @@ import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
+import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,7 +19,13 @@ final class BoundPolarity {
   private static final int NEGATIVE = -1;
   private static final int MIXED = 0;
 
-  private BoundPolarity() {}
+  private final Replacement bound;
+  private final boolean ignoresTypeClaims;
+
+  private BoundPolarity(Replacement bound, boolean ignoresTypeClaims) {
+    this.bound = bound;
+    this.ignoresTypeClaims = ignoresTypeClaims;
+  }
 
   /**
    * Returns whether a bound certainly adds no behaviour.
@@ -26,6 +33,7 @@ final class BoundPolarity {
    * @param all the configuration's replacements, whose substitutes may also use the bounded set
    */
   static boolean onlyRemovesBehaviours(Replacement bound, List<Replacement> all, Proof proof) {
+    BoundPolarity polarity = new BoundPolarity(bound, /* ignoresTypeClaims= */ false);
     return Stream.of(
             proof.specifications().stream()
                 .flatMap(spec -> Stream.concat(spec.init().stream(), Stream.of(spec.next()))),
@@ -36,10 +44,22 @@ final class BoundPolarity {
             proof.module().assumptions().stream().map(ModuleTree.Statement::formula),
             all.stream().flatMap(one -> one.substitute().stream()).map(Definition::body))
         .flatMap(terms -> terms)
-        .allMatch(term -> occursOnlyPositively(bound, term, POSITIVE));
+        .allMatch(term -> polarity.occursOnlyPositively(term, POSITIVE));
   }
 
-  private static boolean occursOnlyPositively(Replacement bound, Term term, int sign) {
+  /**
+   * Returns whether a bound can only weaken the properties that the theorems claim. A claim of
+   * membership, as in a type invariant, is taken to be about the unbounded set.
+   */
+  static boolean onlyWeakensClaims(Replacement bound, Proof proof) {
+    BoundPolarity polarity = new BoundPolarity(bound, /* ignoresTypeClaims= */ true);
+    return proof.theorems().stream()
+        .filter(theorem -> !theorem.properties().isEmpty())
+        .flatMap(theorem -> theorem.claims().stream())
+        .allMatch(claim -> polarity.occursOnlyPositively(claim.formula(), NEGATIVE));
+  }
+
+  private boolean occursOnlyPositively(Term term, int sign) {
     if (!TermSyntax.mentions(term, bound::appliesTo)) {
       return true;
     }
@@ -49,12 +69,17 @@ final class BoundPolarity {
     // The configuration gives an unbounded CHOOSE a value that does not depend on the bound.
     if (term instanceof Term.Call call
         && !SmallModelConfig.isModelValue(call.definition())
-        && !occursOnlyPositively(bound, call.definition().body(), sign)) {
+        && !occursOnlyPositively(call.definition().body(), sign)) {
       return false;
     }
+    boolean isTypeClaim =
+        ignoresTypeClaims
+            && sign == NEGATIVE
+            && (TermSyntax.is(term, Operator.IN) || TermSyntax.is(term, Operator.SUBSETEQ));
     List<Term> parts = TermSyntax.parts(term);
     return IntStream.range(0, parts.size())
-        .allMatch(i -> occursOnlyPositively(bound, parts.get(i), sign * signOfPart(term, i)));
+        .filter(i -> !(isTypeClaim && i == 1))
+        .allMatch(i -> occursOnlyPositively(parts.get(i), sign * signOfPart(term, i)));
   }
 
   private static int signOfPart(Term term, int index) {
@@ -72,6 +97,8 @@ final class BoundPolarity {
                 POSITIVE;
             case NOT, IMPLIES, SUBSETEQ -> index == 0 ? NEGATIVE : POSITIVE;
             case IN, IF, FUNCTION_SET -> index == 0 ? MIXED : POSITIVE;
+            case CASE ->
+                (index % 2 == 1 || index == operation.operands().size() - 1) ? POSITIVE : MIXED;
             case NOT_IN -> index == 0 ? MIXED : NEGATIVE;
             case SET_MINUS -> index == 0 ? POSITIVE : NEGATIVE;
             case STEP_OR_STUTTER, STEP_AND_CHANGE -> index == 0 ? POSITIVE : MIXED;

@@ -14,6 +14,7 @@ import dev.lockstep.prover.internal.symbolic.SymbolicValue;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.SymbolicEvaluator;
+import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -144,17 +145,32 @@ public final class SmallModel {
   }
 
   /**
-   * Returns the bounds that may add behaviours, which neither the proof nor a complete search
-   * covers. This method must be called after {@link #witnesses}.
+   * Returns the bounds that may add behaviours or strengthen a claim, unless a complete search
+   * covers them. This method must be called after {@link #witnesses}.
    */
   public List<String> uncoveredBounds(SpecChanges changes) throws InterruptedException {
     List<String> suspects =
         replacements.stream()
             .filter(one -> changes.bounds().contains(one.label()))
-            .filter(one -> !BoundPolarity.onlyRemovesBehaviours(one, replacements, proof))
+            .filter(
+                one ->
+                    !BoundPolarity.onlyRemovesBehaviours(one, replacements, proof)
+                        || !BoundPolarity.onlyWeakensClaims(one, proof)
+                        || mayChangeOtherBounds(one))
             .map(Replacement::label)
             .toList();
     return suspects.isEmpty() || holdsInAllConfiguredStates() ? List.of() : suspects;
+  }
+
+  /**
+   * Returns whether a bound affects a constant, and there are other replacements. Their inclusions
+   * were checked for the value that the constant has without this bound.
+   */
+  private boolean mayChangeOtherBounds(Replacement bound) {
+    return replacements.size() > 1
+        && given.exact().replacements().values().stream()
+            .flatMap(name -> given.definition(name).stream())
+            .anyMatch(value -> TermSyntax.mentions(value.body(), bound::appliesTo));
   }
 
   private boolean holdsInAllConfiguredStates() throws InterruptedException {

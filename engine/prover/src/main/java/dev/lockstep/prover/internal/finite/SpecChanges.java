@@ -115,7 +115,10 @@ public record SpecChanges(
   private static Map<Replacement, Boolean> decideInclusions(
       List<Replacement> replacements, SmallModelConfig exact, TheoremGroup group) {
     Map<Replacement, Term> inclusions = new LinkedHashMap<>();
-    replacements.forEach(one -> inclusions.put(one, inclusion(one, exact.proof(), group.place())));
+    List<Term> users = new ArrayList<>();
+    exact.proof().theorems().forEach(one -> users.add(one.statement().formula()));
+    replacements.forEach(one -> one.substitute().map(Definition::body).ifPresent(users::add));
+    replacements.forEach(one -> inclusions.put(one, inclusion(one, users, group.place())));
     inclusions
         .values()
         .removeIf(one -> !TermSyntax.isConstant(one) || TermSyntax.hasFreeNames(one));
@@ -169,7 +172,7 @@ public record SpecChanges(
   }
 
   /** Returns the formula which says that a replacement is a subset of the original in every use. */
-  private static Term inclusion(Replacement replacement, Proof proof, Term.Place place) {
+  private static Term inclusion(Replacement replacement, List<Term> users, Term.Place place) {
     List<Term> all = new ArrayList<>();
     for (Definition set : replacement.originals()) {
       if (set.parameters().isEmpty()) {
@@ -179,9 +182,7 @@ public record SpecChanges(
         Term sample = TermBuilders.operation(Operator.SET, new Term.Text("any element", place));
         all.add(inclusionAt(new Term.Call(set, List.of(sample), place), replacement));
       } else {
-        proof
-            .theorems()
-            .forEach(one -> all.addAll(inclusionsIn(one.statement().formula(), set, replacement)));
+        users.forEach(one -> all.addAll(inclusionsIn(one, set, replacement)));
       }
     }
     return new Term.Operation(all.isEmpty() ? Operator.TRUE : Operator.AND, all, place);
