@@ -80,7 +80,8 @@ record InferenceGoal(
     if (spec.isEmpty() || (invariants.isEmpty() && properties.isEmpty())) {
       throw new TranslationException(
           new Term.Place(module.name(), 1, 1),
-          "there is nothing to prove. Name an invariant with --invariant.");
+          "--infer needs a theorem of the form Spec => []Inv, in which both formulas have names."
+              + " Add such a theorem, or name an invariant with --invariant.");
     }
     return new InferenceGoal(
         spec.get(),
