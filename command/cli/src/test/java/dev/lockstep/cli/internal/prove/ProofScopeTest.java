@@ -163,21 +163,37 @@ final class ProofScopeTest {
     assertThat(prove(body, "").out()).contains(violated ? "My  violated" : "My  not proved");
   }
 
-  @Test
-  void sequences_may_be_bounded() throws IOException {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "UNION {[1..n -> S] : n \\in 0..2}; true",
+        "{<<>>} \\cup [1..1 -> S] \\cup {s \\in S \\X S : s[1] = s[2]}; true",
+        "UNION {[1..n -> IF 7 \\in S THEN {8} ELSE S] : n \\in 0..2}; false",
+        "UNION {[m..n -> S] : m, n \\in 0..2}; false"
+      })
+  void sequences_may_be_bounded(String sequences, boolean isBound) throws IOException {
     String body =
         """
         EXTENDS Naturals, Sequences
         VARIABLE q
-        BoundedSeq(S) == UNION {[1..n -> S] : n \\in 0..2}
+        BoundedSeq(S) == %s
         Init == q = <<>>
         Next == q' = Append(q, 1)
         Short == Len(q) <= 2
         Inv == q \\in Seq({1})
-        """;
+        """
+            .formatted(sequences);
 
-    prove(body, "CONSTANT Seq <- BoundedSeq CONSTRAINT Short", "--invariant", "Inv", "--strict")
-        .assertSucceeded();
+    CommandRun run =
+        prove(
+            body, "CONSTANT Seq <- BoundedSeq CONSTRAINT Short", "--invariant", "Inv", "--strict");
+
+    if (isBound) {
+      run.assertSucceeded();
+    } else {
+      run.assertInconclusive().contains("The configuration replaces Seq");
+    }
   }
 
   @ParameterizedTest

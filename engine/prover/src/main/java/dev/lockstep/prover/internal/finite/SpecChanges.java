@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.finite;
 
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.prover.internal.translation.SequenceSets;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
@@ -177,12 +178,12 @@ public record SpecChanges(
     for (Definition set : replacement.originals()) {
       if (set.parameters().isEmpty()) {
         all.add(inclusionAt(new Term.Call(set, List.of(), place), replacement));
-      } else if (set.name().matches("(.*!)?Seq")) {
-        // The actual arguments of Seq are often infinite, and it treats all elements alike.
-        Term sample = TermBuilders.operation(Operator.SET, new Term.Text("any element", place));
-        all.add(inclusionAt(new Term.Call(set, List.of(sample), place), replacement));
-      } else {
+      } else if (!set.name().matches("(.*!)?Seq")) {
         users.forEach(one -> all.addAll(inclusionsIn(one, set, replacement)));
+      } else if (replacement.substitute().filter(SequenceSets::isSubsetOfSeq).isEmpty()) {
+        // The actual arguments of Seq are often infinite. The free name leaves this undecided.
+        Term any = new Term.Local(set.parameters().getFirst(), List.of(), place);
+        all.add(inclusionAt(new Term.Call(set, List.of(any), place), replacement));
       }
     }
     return new Term.Operation(all.isEmpty() ? Operator.TRUE : Operator.AND, all, place);
