@@ -204,6 +204,9 @@ final class ProofScopeTest {
         "CASE x > 1 -> x \\in Nat [] OTHER -> x = 1; K = 1 Nat <- Many; My  proved (",
         "\\A n \\in Ballot : x + n > 0; K = 1 Ballot <- Many; My  proved (",
         "\\E n \\in Ballot : n = x + 1; K = 1 Ballot <- Many; not as configured",
+        "x \\in {k \\in Int : \\E n \\in Nat : n = k + 1}; K = 1 Nat <- Many; not as configured",
+        "LET F(S) == {x + 1 \\in S} IN TRUE \\in F(Nat); K = 1 Nat <- Many; not as configured",
+        "LET F(S) == S \\cup {-1} IN <<x>> \\in [{1} -> F(Nat)]; K = 1 Nat <- Many; My  proved (",
         "TRUE; K <- Least Ballot <- FromK Other <- Few; not as configured",
         "TRUE; K = 1 Ballot <- Filtered Above <- AnyWide; The configuration replaces Above"
       })

@@ -7,6 +7,7 @@ import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,11 +20,11 @@ final class BoundPolarity {
   private static final int NEGATIVE = -1;
   private static final int MIXED = 0;
 
-  private final Replacement bound;
+  private final Predicate<Term> isBoundedSet;
   private final boolean ignoresTypeClaims;
 
-  private BoundPolarity(Replacement bound, boolean ignoresTypeClaims) {
-    this.bound = bound;
+  private BoundPolarity(Predicate<Term> isBoundedSet, boolean ignoresTypeClaims) {
+    this.isBoundedSet = isBoundedSet;
     this.ignoresTypeClaims = ignoresTypeClaims;
   }
 
@@ -33,7 +34,7 @@ final class BoundPolarity {
    * @param all the configuration's replacements, whose substitutes may also use the bounded set
    */
   static boolean onlyRemovesBehaviours(Replacement bound, List<Replacement> all, Proof proof) {
-    BoundPolarity polarity = new BoundPolarity(bound, /* ignoresTypeClaims= */ false);
+    BoundPolarity polarity = new BoundPolarity(bound::appliesTo, /* ignoresTypeClaims= */ false);
     return Stream.of(
             proof.specifications().stream()
                 .flatMap(spec -> Stream.concat(spec.init().stream(), Stream.of(spec.next()))),
@@ -52,7 +53,7 @@ final class BoundPolarity {
    * membership, as in a type invariant, is taken to be about the unbounded set.
    */
   static boolean onlyWeakensClaims(Replacement bound, Proof proof) {
-    BoundPolarity polarity = new BoundPolarity(bound, /* ignoresTypeClaims= */ true);
+    BoundPolarity polarity = new BoundPolarity(bound::appliesTo, /* ignoresTypeClaims= */ true);
     return proof.theorems().stream()
         .filter(theorem -> !theorem.properties().isEmpty())
         .flatMap(theorem -> theorem.claims().stream())
@@ -60,10 +61,10 @@ final class BoundPolarity {
   }
 
   private boolean occursOnlyPositively(Term term, int sign) {
-    if (!TermSyntax.mentions(term, bound::appliesTo)) {
+    if (!TermSyntax.mentions(term, isBoundedSet)) {
       return true;
     }
-    if (bound.appliesTo(term) && sign != POSITIVE) {
+    if (isBoundedSet.test(term) && sign != POSITIVE) {
       return false;
     }
     // The configuration gives an unbounded CHOOSE a value that does not depend on the bound.
@@ -78,8 +79,53 @@ final class BoundPolarity {
             && (TermSyntax.is(term, Operator.IN) || TermSyntax.is(term, Operator.SUBSETEQ));
     List<Term> parts = TermSyntax.parts(term);
     return IntStream.range(0, parts.size())
-        .filter(i -> !(isTypeClaim && i == 1))
-        .allMatch(i -> occursOnlyPositively(parts.get(i), sign * signOfPart(term, i)));
+        .allMatch(
+            i ->
+                (isTypeClaim && i == 1)
+                    ? occursOnlyAsType(parts.get(i))
+                    : occursOnlyPositively(parts.get(i), sign * signOfPart(term, i)));
+  }
+
+  /**
+   * Returns whether the set of a type claim uses the bounded set only as a component type, or in
+   * ways that can only weaken the claim. The condition of a filter, for example, is a claim itself.
+   */
+  private boolean occursOnlyAsType(Term set) {
+    if (!TermSyntax.mentions(set, isBoundedSet)) {
+      return true;
+    }
+    if (set instanceof Term.Call call && !occursOnlyAsType(call.definition().body())) {
+      return false;
+    }
+    List<Term> parts = TermSyntax.parts(set);
+    return IntStream.range(0, parts.size())
+        .allMatch(
+            i ->
+                isComponentType(set, i)
+                    ? occursOnlyAsType(parts.get(i))
+                    : occursOnlyPositively(parts.get(i), NEGATIVE * signOfPart(set, i)));
+  }
+
+  private static boolean isComponentType(Term set, int index) {
+    return switch (set) {
+      case Term.Call call -> {
+        Term.Parameter parameter = call.definition().parameters().get(index);
+        Predicate<Term> isUse =
+            term -> term instanceof Term.Local local && local.parameter().equals(parameter);
+        yield new BoundPolarity(isUse, /* ignoresTypeClaims= */ true)
+            .occursOnlyAsType(call.definition().body());
+      }
+      case Term.Binder binder ->
+          binder.kind() == Term.Binder.Kind.MAP
+              || (binder.kind() == Term.Binder.Kind.FILTER && index == 0);
+      case Term.Operation operation ->
+          switch (operation.operator()) {
+            case CUP, CAP, PRODUCT, POWER_SET, UNION, RECORD_SET, FUNCTION_SET, SEQ -> true;
+            case SET_MINUS, IF, CASE -> signOfPart(set, index) == POSITIVE;
+            default -> false;
+          };
+      default -> false;
+    };
   }
 
   private static int signOfPart(Term term, int index) {
