@@ -318,6 +318,18 @@ final class ProofScopeTest {
   }
 
   @Test
+  void further_conjuncts_distinguish_a_spec_from_the_inherited_one() throws IOException {
+    write("Base", BALLOTS + "One == x = 1");
+    String restricted = "EXTENDS Base\nOwn == Spec /\\ [][x' = 1]_x\nTHEOREM Own => []One\n";
+    String fair = "EXTENDS Base\nOwn == Spec /\\ WF_x(Next)\nTHEOREM Own => []Inv\n";
+    String second = "THEOREM Spec => []Inv";
+
+    prove(restricted, "", "--invariant", "One").assertInconclusive();
+    prove(restricted + second, "", "--invariant", "One").assertBadInput().contains("SPECIFICATION");
+    prove(fair + second, "", "--invariant", "Inv").assertSucceeded();
+  }
+
+  @Test
   void generated_names_neither_collide_with_the_users_nor_hide_them() throws IOException {
     String body =
         BALLOTS

@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.proof;
 
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.prover.internal.translation.FairnessAnalysis;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.internal.term.Definition;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,16 +86,23 @@ public record DefaultSpec(Term formula, String text) {
         stated.isEmpty()
             ? defined.values().stream().filter(one -> extending.contains(one.module())).toList()
             : stated;
-    if (candidates.stream().allMatch(inherited::isSameAs)) {
+    BiPredicate<Specification, Specification> same =
+        (a, b) ->
+            a.isSameAs(b)
+                && (stated.isEmpty() || restrictions(a, module).equals(restrictions(b, module)));
+    if (candidates.stream().allMatch(one -> same.test(inherited, one))) {
       return usual;
     }
     List<String> matching =
         defined.entrySet().stream()
-            .filter(one -> !stated.isEmpty() && stated.stream().allMatch(one.getValue()::isSameAs))
+            .filter(
+                one ->
+                    !stated.isEmpty()
+                        && stated.stream().allMatch(other -> same.test(one.getValue(), other)))
             .map(Map.Entry::getKey)
             .toList();
     if (!matching.isEmpty()) {
-      // These specs may differ in further conjuncts, so prefer one that a theorem names.
+      // These specs may differ in their fairness, so prefer one that a theorem names.
       List<String> names = stated.stream().map(Specification::name).toList();
       return named(
           module,
@@ -107,10 +116,24 @@ public record DefaultSpec(Term formula, String text) {
                 usual.text,
                 home,
                 candidates.stream()
-                    .filter(one -> !inherited.isSameAs(one))
+                    .filter(one -> !same.test(inherited, one))
                     .findFirst()
                     .orElseThrow()
                     .name()));
+  }
+
+  /** Returns the further conjuncts of a named spec that may exclude a finite run. */
+  private static Set<Term> restrictions(Specification spec, ModuleTree module) {
+    return Stream.ofNullable(module.definitions().get(spec.name()))
+        .flatMap(definition -> Specification.temporalConjuncts(definition.body()).stream())
+        .filter(TermSyntax::isTemporal)
+        .filter(
+            one ->
+                !Specification.isActionProperty(one)
+                    || !TermSyntax.operand(TermSyntax.operand(one, 0), 0).equals(spec.next()))
+        .filter(one -> !FairnessAnalysis.isFairnessOf(one, spec.next(), module))
+        .map(TermSyntax::unfold)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the root module, and the modules whose definitions follow those of the given one. */
