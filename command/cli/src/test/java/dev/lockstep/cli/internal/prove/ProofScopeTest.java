@@ -359,6 +359,25 @@ final class ProofScopeTest {
   }
 
   @Test
+  void a_definition_that_is_only_named_seq_has_its_bound_checked() throws IOException {
+    String body =
+        """
+        EXTENDS Integers
+        VARIABLE x
+        Seq(S) == [{1} -> S] \\cup [{1, 2} -> Nat]
+        BoundedSeq(S) == UNION {[1..n -> S] : n \\in 0..2}
+        Init == x = 0
+        Last == \\E q \\in Seq({0}) : x' = IF 1 \\in DOMAIN q THEN 0 ELSE -1
+        Next == IF x < 9000 THEN x' = x + 1 ELSE Last
+        Inv == x >= 0
+        """;
+
+    prove(body, "CONSTANT Seq <- BoundedSeq", "--invariant", "Inv", "--strict")
+        .assertInconclusive()
+        .contains("The configuration replaces Seq");
+  }
+
+  @Test
   void a_constant_operator_asks_for_a_configuration() throws IOException {
     prove(BALLOTS + "CONSTANT F(_)\nTHEOREM Init /\\ [][x' = F(x)]_x => []Inv", "")
         .assertBadInput()

@@ -178,7 +178,7 @@ public record SpecChanges(
     for (Definition set : replacement.originals()) {
       if (set.parameters().isEmpty()) {
         all.add(inclusionAt(new Term.Call(set, List.of(), place), replacement));
-      } else if (!set.name().matches("(.*!)?Seq")) {
+      } else if (!set.name().matches("(.*!)?Seq") || !SequenceSets.isSeq(set)) {
         users.forEach(one -> all.addAll(inclusionsIn(one, set, replacement)));
       } else if (replacement.substitute().filter(SequenceSets::isSubsetOfSeq).isEmpty()) {
         // The actual arguments of Seq are often infinite. The free name leaves this undecided.

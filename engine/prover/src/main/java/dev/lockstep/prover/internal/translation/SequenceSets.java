@@ -9,6 +9,14 @@ import java.math.BigInteger;
 public final class SequenceSets {
   private SequenceSets() {}
 
+  /** Returns whether a definition {@code Op(S)} equals the standard {@code Seq(S)}. */
+  public static boolean isSeq(Definition definition) {
+    TermClosure body = TermClosure.of(definition.body()).unfold();
+    return definition.parameters().size() == 1
+        && body.is(Operator.SEQ)
+        && isParameter(body.operand(0), definition.parameters().getFirst());
+  }
+
   /**
    * Returns whether the text of a definition {@code Op(S)} shows that it is a subset of {@code
    * Seq(S)} for every {@code S}.
