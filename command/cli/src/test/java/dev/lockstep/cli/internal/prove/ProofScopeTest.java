@@ -207,6 +207,9 @@ final class ProofScopeTest {
         "x \\in {k \\in Int : \\E n \\in Nat : n = k + 1}; K = 1 Nat <- Many; not as configured",
         "LET F(S) == {x + 1 \\in S} IN TRUE \\in F(Nat); K = 1 Nat <- Many; not as configured",
         "LET F(S) == S \\cup {-1} IN <<x>> \\in [{1} -> F(Nat)]; K = 1 Nat <- Many; My  proved (",
+        "{} \\in {{k + 1} \\ Nat : k \\in {x}}; K = 1 Nat <- Many; not as configured",
+        "<<0>> \\in [{1} \\cup ({x + 1} \\ Nat) -> {0}]; K = 1 Nat <- Many; not as configured",
+        "<<x>> \\in UNION {[1..n -> Nat] : n \\in {1}}; K = 1 Nat <- Many; My  proved (",
         "TRUE; K <- Least Ballot <- FromK Other <- Few; not as configured",
         "TRUE; K = 1 Ballot <- Filtered Above <- AnyWide; The configuration replaces Above"
       })
@@ -327,6 +330,27 @@ final class ProofScopeTest {
     prove(restricted, "", "--invariant", "One").assertInconclusive();
     prove(restricted + second, "", "--invariant", "One").assertBadInput().contains("SPECIFICATION");
     prove(fair + second, "", "--invariant", "Inv").assertSucceeded();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "THEOREM Init /\\ [][Next]_x /\\ [][x' = 1]_x => []One",
+        "THEOREM LET Own == Spec /\\ [][x' = 1]_x IN Own => []One"
+      })
+  void a_restricted_spec_needs_no_name_to_differ_from_the_inherited_one(String theorem)
+      throws IOException {
+    write("Base", BALLOTS + "One == x = 1");
+
+    prove("EXTENDS Base\n" + theorem, "", "--invariant", "One").assertBadInput().contains("SPECIFICATION");
+  }
+
+  @Test
+  void a_named_premise_is_not_part_of_the_spec() throws IOException {
+    write("Base", BALLOTS);
+    String body = "EXTENDS Base\nCalm == [][x' = 1]_x\nTHEOREM Spec /\\ Calm => [](x = 1)";
+
+    prove(body, "", "--invariant", "Inv").assertSucceeded();
   }
 
   @Test

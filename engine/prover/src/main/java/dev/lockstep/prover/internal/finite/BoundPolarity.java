@@ -82,38 +82,41 @@ final class BoundPolarity {
         .allMatch(
             i ->
                 (isTypeClaim && i == 1)
-                    ? occursOnlyAsType(parts.get(i))
+                    ? occursOnlyAsType(parts.get(i), NEGATIVE)
                     : occursOnlyPositively(parts.get(i), sign * signOfPart(term, i)));
   }
 
   /**
    * Returns whether the set of a type claim uses the bounded set only as a component type, or in
    * ways that can only weaken the claim. The condition of a filter, for example, is a claim itself.
+   *
+   * @param sign {@code MIXED} if a larger set may also falsify the claim, as a larger domain of a
+   *     function does, and otherwise {@code NEGATIVE}
    */
-  private boolean occursOnlyAsType(Term set) {
+  private boolean occursOnlyAsType(Term set, int sign) {
     if (!TermSyntax.mentions(set, isBoundedSet)) {
       return true;
     }
-    if (set instanceof Term.Call call && !occursOnlyAsType(call.definition().body())) {
+    if (set instanceof Term.Call call && !occursOnlyAsType(call.definition().body(), sign)) {
       return false;
     }
     List<Term> parts = TermSyntax.parts(set);
     return IntStream.range(0, parts.size())
         .allMatch(
             i ->
-                isComponentType(set, i)
-                    ? occursOnlyAsType(parts.get(i))
-                    : occursOnlyPositively(parts.get(i), NEGATIVE * signOfPart(set, i)));
+                isComponentType(set, i, sign)
+                    ? occursOnlyAsType(parts.get(i), sign * signOfPart(set, i))
+                    : occursOnlyPositively(parts.get(i), sign * signOfPart(set, i)));
   }
 
-  private static boolean isComponentType(Term set, int index) {
+  private static boolean isComponentType(Term set, int index, int sign) {
     return switch (set) {
       case Term.Call call -> {
         Term.Parameter parameter = call.definition().parameters().get(index);
         Predicate<Term> isUse =
             term -> term instanceof Term.Local local && local.parameter().equals(parameter);
         yield new BoundPolarity(isUse, /* ignoresTypeClaims= */ true)
-            .occursOnlyAsType(call.definition().body());
+            .occursOnlyAsType(call.definition().body(), sign);
       }
       case Term.Binder binder ->
           binder.kind() == Term.Binder.Kind.MAP

@@ -25,6 +25,14 @@ import java.util.stream.Stream;
  */
 public record DefaultSpec(Term formula, String text) {
 
+  /** A spec and all its conjuncts, including those that {@link Specification} ignores. */
+  private record Candidate(Specification spec, List<Term> conjuncts) {
+    static Optional<Candidate> of(Term formula) {
+      return Specification.of(formula)
+          .map(spec -> new Candidate(spec, Specification.temporalConjuncts(formula)));
+    }
+  }
+
   /**
    * Returns the configuration's {@code SPECIFICATION}, or its {@code INIT} and {@code NEXT}.
    * Without these, returns the module's {@code Spec}, or else its {@code Init} and {@code Next}, or
@@ -73,22 +81,22 @@ public record DefaultSpec(Term formula, String text) {
             .anyMatch(keyword -> !config.names(keyword).isEmpty())) {
       return usual;
     }
-    Specification inherited = Specification.of(usual.formula).orElseThrow();
+    Candidate inherited = Candidate.of(usual.formula).orElseThrow();
     Set<String> extending = modulesAfter(home, module);
-    Map<String, Specification> defined = definedSpecs(module);
-    List<Specification> stated =
+    Map<String, Candidate> defined = definedSpecs(module);
+    List<Candidate> stated =
         module.theorems().stream()
             .filter(theorem -> extending.contains(theorem.place().module()))
             .flatMap(theorem -> StatementParts.of(theorem).stream())
             .flatMap(part -> specOf(part).stream())
             .toList();
-    List<Specification> candidates =
+    List<Candidate> candidates =
         stated.isEmpty()
-            ? defined.values().stream().filter(one -> extending.contains(one.module())).toList()
+            ? defined.values().stream().filter(one -> extending.contains(one.spec.module())).toList()
             : stated;
-    BiPredicate<Specification, Specification> same =
+    BiPredicate<Candidate, Candidate> same =
         (a, b) ->
-            a.isSameAs(b)
+            a.spec.isSameAs(b.spec)
                 && (stated.isEmpty() || restrictions(a, module).equals(restrictions(b, module)));
     if (candidates.stream().allMatch(one -> same.test(inherited, one))) {
       return usual;
@@ -98,34 +106,31 @@ public record DefaultSpec(Term formula, String text) {
             .filter(
                 one ->
                     !stated.isEmpty()
-                        && stated.stream().allMatch(other -> same.test(one.getValue(), other)))
+                        && stated.stream().allMatch(spec -> same.test(one.getValue(), spec)))
             .map(Map.Entry::getKey)
             .toList();
     if (!matching.isEmpty()) {
       // These specs may differ in their fairness, so prefer one that a theorem names.
-      List<String> names = stated.stream().map(Specification::name).toList();
+      List<String> names = stated.stream().map(one -> one.spec.name()).toList();
       return named(
           module,
           matching.stream().filter(names::contains).findFirst().orElse(matching.getFirst()));
     }
+    Specification other = candidates.stream().filter(one -> !same.test(inherited, one)).findFirst().orElseThrow().spec;
     throw new TranslationException(
         start(module),
-        ("this module inherits %s from %s, but also has the spec %s. Name the spec in a"
+        ("this module inherits %s from %s, but also has %s. Name the spec in a"
                 + " configuration, with SPECIFICATION, or with INIT and NEXT.")
             .formatted(
                 usual.text,
                 home,
-                candidates.stream()
-                    .filter(one -> !same.test(inherited, one))
-                    .findFirst()
-                    .orElseThrow()
-                    .name()));
+                inherited.spec.isSameAs(other) ? "a theorem about a spec with other conjuncts" : "the spec " + other.name()));
   }
 
-  /** Returns the further conjuncts of a named spec that may exclude a finite run. */
-  private static Set<Term> restrictions(Specification spec, ModuleTree module) {
-    return Stream.ofNullable(module.definitions().get(spec.name()))
-        .flatMap(definition -> Specification.temporalConjuncts(definition.body()).stream())
+  /** Returns the further conjuncts of a spec that may exclude a finite run. */
+  private static Set<Term> restrictions(Candidate candidate, ModuleTree module) {
+    Specification spec = candidate.spec;
+    return candidate.conjuncts.stream()
         .filter(TermSyntax::isTemporal)
         .filter(
             one ->
@@ -148,20 +153,29 @@ public record DefaultSpec(Term formula, String text) {
     return Stream.concat(later, Stream.of(module.name())).collect(Collectors.toSet());
   }
 
-  private static Map<String, Specification> definedSpecs(ModuleTree module) {
-    Map<String, Specification> specs = new LinkedHashMap<>();
+  private static Map<String, Candidate> definedSpecs(ModuleTree module) {
+    Map<String, Candidate> specs = new LinkedHashMap<>();
     for (Map.Entry<String, Definition> one : module.definitions().entrySet()) {
       if (!one.getKey().contains("!") && one.getValue().parameters().isEmpty()) {
-        Specification.of(Terms.call(one.getValue()))
+        Candidate.of(Terms.call(one.getValue()))
             .ifPresent(spec -> specs.put(one.getKey(), spec));
       }
     }
     return specs;
   }
 
-  private static Optional<Specification> specOf(ModuleTree.Statement statement) {
+  private static Optional<Candidate> specOf(ModuleTree.Statement statement) {
     try {
-      return Optional.of(Theorem.of(statement).specifications().getFirst());
+      Theorem theorem = Theorem.of(statement);
+      Specification spec = theorem.specifications().getFirst();
+      // Histories and named premises are not part of the spec.
+      List<Term> conjuncts =
+          Claim.conjuncts(TermSyntax.operand(statement.formula(), 0)).stream()
+              .filter(one -> Specification.of(one).map(spec::isSameAs).orElse(true))
+              .filter(one -> !Claim.isName(one) || !theorem.conditions().contains(one))
+              .flatMap(one -> Specification.temporalConjuncts(one).stream())
+              .toList();
+      return Optional.of(new Candidate(spec, conjuncts));
     } catch (TranslationException notAboutSafety) {
       return Optional.empty();
     }
