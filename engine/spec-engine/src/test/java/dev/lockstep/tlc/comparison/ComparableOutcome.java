@@ -56,6 +56,10 @@ record ComparableOutcome(String verdict, String property, int length, List<Long>
         .isPresent()) {
       return new ComparableOutcome(verdict, property, result.trace().size(), List.of());
     }
+    if (result.reason().contains("a run violates Assert")) {
+      // The search has ended at a failed Assert, but the run may not satisfy the spec's fairness.
+      return new ComparableOutcome(verdict, result.reason(), 0, List.of());
+    }
     return result.loopsBackTo().isPresent()
         ? new ComparableOutcome(verdict, property, 0, List.of())
         : new ComparableOutcome(
