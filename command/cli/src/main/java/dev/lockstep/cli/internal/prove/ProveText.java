@@ -48,7 +48,7 @@ final class ProveText {
                 CommandOutput.duration(elapsed)));
     assessment.reason().ifPresent(reason -> output.line("  reason: " + reason));
     if (result.verdict() == Verdict.HOLDS || result.partlyProved()) {
-      output.line("  spec: " + result.specification() + " of the module " + result.module());
+      printSpec(result);
       result.theorems().forEach(theorem -> output.line("  theorem: " + theorem.text("")));
       result.lemmas().forEach(lemma -> output.line("  lemma: " + lemma));
       if (!result.supporting().isEmpty()) {
@@ -65,6 +65,7 @@ final class ProveText {
     } else if (result.violation().isPresent()) {
       output.line("  this run breaks " + result.violation().get().claim() + ":");
       printStates(result.violation().get(), "initially");
+      printSpec(result);
     } else {
       result.open().forEach(this::printOpenObligation);
       advise(result.open());
@@ -107,6 +108,10 @@ final class ProveText {
   void printLemmas(String heading, List<InferredLemma> lemmas) {
     output.line("  " + heading);
     lemmas.forEach(lemma -> lemma.lines().forEach(line -> output.line("    " + line)));
+  }
+
+  private void printSpec(ProofResult result) {
+    output.line("  spec: " + result.specification() + " of the module " + result.module());
   }
 
   private void printOmitted(OmittedTheorem omitted) {

@@ -97,6 +97,7 @@ final class ProofScopeTest {
   void a_violation_says_that_it_ignores_the_bounds(String option) throws IOException {
     prove(BALLOTS + "Low == x < 2\nOne == {1}", "INVARIANT Low CONSTANT Ballot <- One", option)
         .assertViolated()
+        .containsPattern("spec: Spec of the module My|This is a run of Spec")
         .contains("ignores the configuration's bounds (Ballot)");
   }
 
@@ -342,7 +343,9 @@ final class ProofScopeTest {
       throws IOException {
     write("Base", BALLOTS + "One == x = 1");
 
-    prove("EXTENDS Base\n" + theorem, "", "--invariant", "One").assertBadInput().contains("SPECIFICATION");
+    prove("EXTENDS Base\n" + theorem, "", "--invariant", "One")
+        .assertBadInput()
+        .contains("SPECIFICATION");
   }
 
   @Test

@@ -230,6 +230,7 @@ final class Inference {
   private void reportViolation(ProofCounterexample run, SpecChanges changes) {
     if (goal.isOfTheorems() || changes.labels().isEmpty()) {
       report.setViolation(run);
+      report.note("This is a run of " + goal.spec() + ".");
       changes.ignoredBoundsNote().ifPresent(report::note);
     } else {
       report.note(changes.explanation(run));

@@ -92,7 +92,9 @@ public record DefaultSpec(Term formula, String text) {
             .toList();
     List<Candidate> candidates =
         stated.isEmpty()
-            ? defined.values().stream().filter(one -> extending.contains(one.spec.module())).toList()
+            ? defined.values().stream()
+                .filter(one -> extending.contains(one.spec.module()))
+                .toList()
             : stated;
     BiPredicate<Candidate, Candidate> same =
         (a, b) ->
@@ -116,7 +118,12 @@ public record DefaultSpec(Term formula, String text) {
           module,
           matching.stream().filter(names::contains).findFirst().orElse(matching.getFirst()));
     }
-    Specification other = candidates.stream().filter(one -> !same.test(inherited, one)).findFirst().orElseThrow().spec;
+    Specification other =
+        candidates.stream()
+            .filter(one -> !same.test(inherited, one))
+            .findFirst()
+            .orElseThrow()
+            .spec;
     throw new TranslationException(
         start(module),
         ("this module inherits %s from %s, but also has %s. Name the spec in a"
@@ -124,7 +131,9 @@ public record DefaultSpec(Term formula, String text) {
             .formatted(
                 usual.text,
                 home,
-                inherited.spec.isSameAs(other) ? "a theorem about a spec with other conjuncts" : "the spec " + other.name()));
+                inherited.spec.isSameAs(other)
+                    ? "a theorem about a spec with other conjuncts"
+                    : "the spec " + other.name()));
   }
 
   /** Returns the further conjuncts of a spec that may exclude a finite run. */
@@ -157,8 +166,7 @@ public record DefaultSpec(Term formula, String text) {
     Map<String, Candidate> specs = new LinkedHashMap<>();
     for (Map.Entry<String, Definition> one : module.definitions().entrySet()) {
       if (!one.getKey().contains("!") && one.getValue().parameters().isEmpty()) {
-        Candidate.of(Terms.call(one.getValue()))
-            .ifPresent(spec -> specs.put(one.getKey(), spec));
+        Candidate.of(Terms.call(one.getValue())).ifPresent(spec -> specs.put(one.getKey(), spec));
       }
     }
     return specs;
