@@ -40,6 +40,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SequencedMap;
@@ -283,7 +284,8 @@ final class WrongSpecsTest {
     ModuleTree model = ModuleTrees.parse(twin.module(), List.of(files.directory()), Map.of());
     String extended =
         mistake.values().stream()
-            .map(name -> model.definitions().get(name).body().place().module() + ", ")
+            .map(name -> Objects.requireNonNull(model.definitions().get(name)))
+            .map(definition -> definition.body().place().module() + ", ")
             .distinct()
             .collect(Collectors.joining("", "", proof));
     Files.writeString(
