@@ -102,6 +102,23 @@ final class ProofScopeTest {
   }
 
   @Test
+  void a_type_invariant_before_the_initial_condition_is_not_enumerated() throws IOException {
+    String body =
+        """
+        EXTENDS Naturals
+        VARIABLES f, x
+        TypeOK == f \\in [1..30 -> Nat] /\\ x \\in Nat
+        Init == f = [i \\in 1..30 |-> 0] /\\ x < 2
+        Spec == TypeOK /\\ Init /\\ [][UNCHANGED <<f, x>>]_<<f, x>>
+        Low == x < 2
+        Zero == x = 0
+        """;
+
+    prove(body, "", "--invariant", "Low").assertSucceeded().contains("model checked: 2 states");
+    prove(body, "", "--invariant", "Zero").assertViolated().contains("x = 1");
+  }
+
+  @Test
   void a_value_that_breaks_the_condition_of_a_choose_is_a_replacement() throws IOException {
     String body =
         """

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Replaces infinite sets with finite subsets, so that TLC can enumerate them. A set is replaced
@@ -52,6 +53,35 @@ final class InfiniteSetNarrowing {
   /** Returns a narrowed initial condition that implies the given one. */
   Term strongerInit(Term formula) {
     return formula(formula, true, Term.Variable.class::isInstance);
+  }
+
+  /**
+   * Returns the conjuncts of an initial condition that give a variable a constant value, but only
+   * after a choice from an infinite set. TLC should evaluate them first. For {@code TypeOK /\
+   * Init}, it would otherwise enumerate all states that have the narrowed types.
+   */
+  List<Term> lateAssignments(List<Term> init) {
+    return init.stream()
+        .flatMap(this::conjuncts)
+        .dropWhile(one -> strongerInit(one).equals(one))
+        .filter(InfiniteSetNarrowing::assignsConstant)
+        .toList();
+  }
+
+  private Stream<Term> conjuncts(Term formula) {
+    if (isOverridden(formula)) {
+      return Stream.empty();
+    }
+    Term body = TermSyntax.unfold(formula);
+    return TermSyntax.is(body, Operator.AND)
+        ? TermSyntax.parts(body).stream().flatMap(this::conjuncts)
+        : Stream.of(body);
+  }
+
+  private static boolean assignsConstant(Term formula) {
+    return TermSyntax.is(formula, Operator.EQUAL)
+        && TermSyntax.unfold(TermSyntax.operand(formula, 0)) instanceof Term.Variable
+        && TermSyntax.isConstant(TermSyntax.operand(formula, 1));
   }
 
   /** Returns a narrowed action that implies the given one. */

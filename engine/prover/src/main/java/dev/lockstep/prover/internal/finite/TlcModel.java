@@ -234,11 +234,14 @@ final class TlcModel implements AutoCloseable {
 
   private String defineInit(
       SmallModelWriter text, InfiniteSetNarrowing narrowing, List<Specification> parts) {
+    Stream<Term> conjuncts =
+        parts.stream()
+            .flatMap(part -> part.init().stream())
+            .map(init -> noteChange(init, narrowing.strongerInit(init)));
     return text.define(
         Stream.concat(
-                parts.stream()
-                    .flatMap(part -> part.init().stream())
-                    .map(init -> noteChange(init, narrowing.strongerInit(init)))
+                Stream.concat(
+                        narrowing.lateAssignments(parts.getFirst().init()).stream(), conjuncts)
                     .map(text::format),
                 otherVariables().map(name -> name + " = FALSE"))
             .collect(Collectors.joining(" /\\ ")));
