@@ -29,7 +29,6 @@ import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,15 +36,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -69,9 +66,6 @@ final class WrongSpecsTest {
     OPEN,
     REFUSED
   }
-
-  private static final Duration INFERENCE_BUDGET =
-      Duration.ofSeconds(Long.getLong("lockstep.inferSeconds", 300));
 
   /** The number of violating mutants of a protocol after which no further batch is tried. */
   private static final int MAX_MUTANTS = Integer.getInteger("lockstep.mutants", 1_000_000);
@@ -147,9 +141,8 @@ final class WrongSpecsTest {
         }
         Map<String, String> mistake = mistake(files, twin);
         if (!Collections.disjoint(mistake.keySet(), defined)) {
-          SpecSource spec = withOnlyConstants(model, files.protocol().specification());
-          ProofSource wrong = new ProofSource(spec, overrides(files, mistake));
-          outcomes.put(twin.name(), infer(wrong.withInvariants(broken)));
+          outcomes.put(
+              twin.name(), inference(files).outcome(model, overrides(files, mistake), broken));
         }
       }
     }
@@ -157,37 +150,6 @@ final class WrongSpecsTest {
     assertThat(outcomes).doesNotContainValue(Verdict.HOLDS.name());
     if (most < Long.MAX_VALUE) {
       assertThat(outcomes).containsValue(Verdict.VIOLATED.name());
-    }
-  }
-
-  /**
-   * Returns a twin's module with the protocol's specification and the values of its constants, in
-   * which inference first looks for a violating run. Any other part of the configuration would by
-   * itself rule out a proof.
-   */
-  private static SpecSource withOnlyConstants(SpecSource model, String specification)
-      throws SpecException {
-    Configuration given = Configuration.of(model);
-    List<String> constants =
-        ModuleTrees.parse(model.module(), model.directories(), Map.of()).constants();
-    SequencedMap<String, TlaValue> values = new LinkedHashMap<>(given.constants());
-    values.keySet().retainAll(constants);
-    SortedMap<String, String> replacements = new TreeMap<>(given.replacements());
-    replacements.keySet().retainAll(constants);
-    Configuration only = new Configuration(values, replacements, List.of(), new TreeMap<>(), false);
-    String text = only.text() + "\nSPECIFICATION " + specification + "\n";
-    return new SpecSource(model.module(), model.directories(), model.configName(), text);
-  }
-
-  private String infer(ProofSource source) throws SpecException {
-    try {
-      return new InferenceRun(
-              source, folder, CatalogProofs.solving(SOLVER), (what, done, all) -> {})
-          .result(INFERENCE_BUDGET)
-          .verdict()
-          .name();
-    } catch (TranslationException refusal) {
-      return ProofStatus.REFUSED.name();
     }
   }
 
@@ -309,6 +271,7 @@ final class WrongSpecsTest {
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#onlyIfLong")
   void no_mutant_that_breaks_a_proved_property_is_proved(String protocol) throws Exception {
     Map<String, ProofStatus> statuses = new TreeMap<>();
+    Map<String, String> inferred = new TreeMap<>();
     try (SpecFiles files = CatalogProofs.files(protocol)) {
       Set<String> proved = proved(files);
       Predicate<SpecMutation> isInSpec = mutation -> mutation.module().equals(provedModule(files));
@@ -337,6 +300,7 @@ final class WrongSpecsTest {
           if (result.property().filter(proved::contains).isPresent()) {
             MutatedModule.of(result.mutant()).write(folder);
             statuses.put(result.mutant().id(), attempt(wrong::parse, order));
+            inferForMutant(files, result).ifPresent(one -> inferred.put(result.mutant().id(), one));
           }
         }
         if (statuses.size() >= MAX_MUTANTS) {
@@ -345,7 +309,29 @@ final class WrongSpecsTest {
       }
     }
     System.out.println(protocol + ", mutants: " + statuses);
+    System.out.println(protocol + ", mutants with inferred lemmas: " + inferred);
     assertThat(statuses).doesNotContainValue(ProofStatus.PROVED).containsValue(ProofStatus.OPEN);
+    assertThat(inferred).doesNotContainValue(Verdict.HOLDS.name());
+  }
+
+  /** Runs inference on the mutant in the folder, if the property that it breaks is an invariant. */
+  private Optional<String> inferForMutant(SpecFiles files, MutationReport.Result killed)
+      throws IOException, SpecException {
+    SpecSource model = files.model(files.protocol().model(killed.model()));
+    String broken = killed.property().orElseThrow();
+    if (!Configuration.of(model).names(Configuration.INVARIANT).contains(broken)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        inference(files)
+            .outcome(
+                MutatedModule.in(folder, model),
+                files.protocol().substitutions(),
+                List.of(broken)));
+  }
+
+  private WrongSpecInference inference(SpecFiles files) {
+    return new WrongSpecInference(files, folder, SOLVER);
   }
 
   private static List<SpecMutant> shuffled(MutationPlan plan) {

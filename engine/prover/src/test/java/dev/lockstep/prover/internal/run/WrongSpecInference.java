@@ -1,0 +1,89 @@
+package dev.lockstep.prover.internal.run;
+
+
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.prover.internal.infer.InferenceRun;
+import dev.lockstep.prover.internal.solver.SmtSolver;
+import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.value.TlaValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs {@code prove --infer} on the twins and mutants of one protocol. */
+record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
+  private static final Duration BUDGET =
+      Duration.ofSeconds(Long.getLong("lockstep.inferSeconds", 300));
+
+  /** Returns the name of the verdict on invariants that a model violates, or "REFUSED". */
+  String outcome(SpecSource model, Map<String, String> overrides, List<String> broken)
+      throws IOException, SpecException {
+    SpecSource spec = withOnlyConstants(model, files.protocol().specification());
+    Optional<Verdict> verdict = infer(new ProofSource(spec, overrides).withInvariants(broken));
+    if (verdict.isEmpty()) {
+      // Some specs leave it to their proof to declare the types of the constants.
+      verdict =
+          infer(new ProofSource(withAssumptionsOfProof(spec), overrides).withInvariants(broken));
+    }
+    return verdict.map(Verdict::name).orElse("REFUSED");
+  }
+
+  /**
+   * Returns a model's module with the protocol's specification and the values of its constants, in
+   * which inference first looks for a violating run. Any other part of the configuration would by
+   * itself rule out a proof.
+   */
+  private static SpecSource withOnlyConstants(SpecSource model, String specification)
+      throws SpecException {
+    Configuration given = Configuration.of(model);
+    List<String> constants =
+        ModuleTrees.parse(model.module(), model.directories(), Map.of()).constants();
+    SequencedMap<String, TlaValue> values = new LinkedHashMap<>(given.constants());
+    values.keySet().retainAll(constants);
+    SortedMap<String, String> replacements = new TreeMap<>(given.replacements());
+    replacements.keySet().retainAll(constants);
+    Configuration only = new Configuration(values, replacements, List.of(), new TreeMap<>(), false);
+    String text = only.text() + "\nSPECIFICATION " + specification + "\n";
+    return new SpecSource(model.module(), model.directories(), model.configName(), text);
+  }
+
+  private SpecSource withAssumptionsOfProof(SpecSource spec) throws IOException, SpecException {
+    String assumptions =
+        ProofSource.of(files).module().assumptions().stream()
+            .filter(one -> one.place().module().endsWith("Proof"))
+            .map(one -> "ASSUME " + one.text() + "\n")
+            .collect(Collectors.joining());
+    Files.writeString(
+        folder.resolve("Assuming.tla"),
+        "---- MODULE Assuming ----\nEXTENDS %s, Naturals, FiniteSets\n%s====\n"
+            .formatted(spec.module(), assumptions));
+    List<Path> directories = Stream.concat(Stream.of(folder), spec.directories().stream()).toList();
+    return new SpecSource("Assuming", directories, spec.configName(), spec.config());
+  }
+
+  private Optional<Verdict> infer(ProofSource source) throws SpecException {
+    try {
+      InferenceRun run =
+          new InferenceRun(source, folder, CatalogProofs.solving(solver), (what, done, all) -> {});
+      return Optional.of(run.result(BUDGET).verdict());
+    } catch (TranslationException refusal) {
+      System.out.println("Inference refuses a wrong spec: " + refusal.getMessage());
+      return Optional.empty();
+    }
+  }
+}
