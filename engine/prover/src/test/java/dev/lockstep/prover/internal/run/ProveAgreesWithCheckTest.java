@@ -25,6 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,17 +106,27 @@ final class ProveAgreesWithCheckTest {
     Optional<ProofCounterexample> run =
         unproved.isEmpty() ? Optional.empty() : unproved.getFirst().violation();
     if (run.isPresent()) {
-      confirm(run.get(), source, config, description);
+      confirm(run.get(), source, description);
     }
   }
 
-  private void confirm(
-      ProofCounterexample run, SpecSource source, Configuration config, String description)
+  private void confirm(ProofCounterexample run, SpecSource source, String description)
       throws SpecException, InterruptedException {
-    Map<String, TlaValue> constants = new LinkedHashMap<>(run.constants());
+    SequencedMap<String, TlaValue> constants = new LinkedHashMap<>(run.constants());
     constants.putIfAbsent("None", new TlaValue.ModelValue("None"));
-    Optional<ModelChecker.Result> checked =
-        check(source, config.withConstants(constants), List.of(run.claim()));
+    Optional<ModelChecker.Result> checked = Optional.empty();
+    // TLC's CHOOSE prefers the model value that the configuration mentions first. A theorem must
+    // hold for every choice, so a violation with any order of the constants refutes it.
+    for (String first : List.copyOf(constants.keySet())) {
+      Configuration ordered =
+          new Configuration(
+              new LinkedHashMap<>(constants), new TreeMap<>(), List.of(), new TreeMap<>(), false);
+      checked = check(source, ordered, List.of(run.claim()));
+      if (checked.isEmpty() || checked.get().violation().isPresent()) {
+        break;
+      }
+      constants.putLast(first, constants.get(first));
+    }
     if (checked.isPresent()) {
       assertThat(checked.get().property()).as("%s%s", description, run).contains(run.claim());
       confirmedViolations++;

@@ -5,10 +5,12 @@ import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Logic.not;
 import static dev.lockstep.prover.internal.smt.Logic.or;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.prover.internal.finite.ListedSubsets;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.proof.TransitionSystem;
@@ -28,6 +30,7 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Files;
@@ -38,8 +41,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,7 +65,8 @@ final class StepsAgreeWithTlcTest {
   private static final boolean LONG = "long".equals(System.getProperty("lockstep.level"));
   private static final long SEED = Long.getLong("seed", 1);
   private static final int STEPS = 25;
-  private static final Pattern NUMBERS = Pattern.compile("(\\w+) = (\\{[-\\d, ]+})");
+  private static final Pattern LITERAL_SETS =
+      Pattern.compile("(\\w+) = (\\{(?:[-\\d, ]|\"\\w*\")+})");
   private static final Catalog CATALOG = Catalog.load();
 
   @AutoClose
@@ -113,7 +119,7 @@ final class StepsAgreeWithTlcTest {
     lines.add("RunRank == [s1 |-> 1, s2 |-> 2, s3 |-> 3]");
     proof.module().constants().forEach(name -> lines.add("ValueOf" + name + " == " + name));
     invariants(proof).forEach((name, invariant) -> lines.add(name + " == " + invariant));
-    NUMBERS
+    LITERAL_SETS
         .matcher(config)
         .results()
         .filter(set -> proof.module().definitions().containsKey(set.group(1)))
@@ -161,6 +167,8 @@ final class StepsAgreeWithTlcTest {
     private final EvaluationScope scope = new EvaluationScope();
     private final LiteralConverter literals = new LiteralConverter(scope);
     private final List<SpecState> states = new ArrayList<>();
+    private final Map<String, SymbolicValue> constantValues = new HashMap<>();
+    private final ListedSubsets listed = new ListedSubsets(this::elements);
     private final SymbolicEvaluator constants;
 
     Run(Proof proof, ModuleTree module, Spec tlc) throws SpecException {
@@ -168,11 +176,11 @@ final class StepsAgreeWithTlcTest {
       this.module = module;
       this.tlc = tlc;
       states.add(any(tlc.initialStates()));
-      Map<String, SymbolicValue> values = new HashMap<>();
       for (String name : module.constants()) {
-        values.put(name, literals.of(tlc.evaluate("ValueOf" + name, states.getFirst())));
+        constantValues.put(name, literals.of(tlc.evaluate("ValueOf" + name, states.getFirst())));
       }
-      constants = new SymbolicEvaluator(scope, name -> Objects.requireNonNull(values.get(name)));
+      constants =
+          new SymbolicEvaluator(scope, name -> Objects.requireNonNull(constantValues.get(name)));
     }
 
     void compare() throws SpecException, InterruptedException {
@@ -194,16 +202,15 @@ final class StepsAgreeWithTlcTest {
             targets.stream().filter(target -> !states.contains(target)).toList();
         SpecState to = any(unseen.isEmpty() ? targets : unseen);
         states.add(to);
-        List<SymbolicTransition> cases =
-            TransitionSplitter.of(
-                constants.inState(literals.of(from)),
-                List.of(body("RunNext")),
-                false,
-                proof.variables());
+        SymbolicEvaluator before = constants.inState(literals.of(from));
         for (SpecState target : List.of(to, altered(to))) {
           agree(
               "the step from " + from.values(),
-              leadsTo(cases, target),
+              body("RunNext"),
+              next ->
+                  leadsTo(
+                      TransitionSplitter.of(before, List.of(next), false, proof.variables()),
+                      target),
               targets.contains(target),
               target);
           rejected += targets.contains(target) ? 0 : 1;
@@ -265,28 +272,73 @@ final class StepsAgreeWithTlcTest {
 
     private void compareInvariants(SpecState state) throws InterruptedException {
       for (String name : invariants(proof).keySet()) {
-        Supplier<Expr> formula = () -> constants.inState(literals.of(state)).formula(body(name));
+        Function<Term, Expr> formula = term -> constants.inState(literals.of(state)).formula(term);
         try {
-          agree(name, formula.get(), tlc.holds(name, state), state);
+          agree(name, body(name), formula, tlc.holds(name, state), state);
         } catch (SpecException undefined) {
-          List<EvaluationScope.Requirement> required = new ArrayList<>();
-          scope.checking(required, formula);
           agree(
               name + " is defined, despite " + undefined.getMessage(),
-              and(required.stream().map(EvaluationScope.Requirement::formula).toList()),
+              body(name),
+              term -> definedness(() -> formula.apply(term)),
               false,
               state);
         }
       }
     }
 
-    private void agree(String what, Expr formula, boolean expected, SpecState state)
+    private Expr definedness(Supplier<Expr> formula) {
+      List<EvaluationScope.Requirement> required = new ArrayList<>();
+      scope.checking(required, formula);
+      return and(required.stream().map(EvaluationScope.Requirement::formula).toList());
+    }
+
+    /**
+     * Asserts that the solver proves TLC's result. The solver does not guess a set as the witness
+     * of a quantifier. If it proves neither that result nor its opposite, the subsets are listed
+     * for it.
+     */
+    private void agree(
+        String what, Term term, Function<Term, Expr> translation, boolean expected, SpecState state)
         throws InterruptedException {
-      assertThat(PROVER.proves(TRUE, expected ? formula : not(formula)))
-          .as(
-              "%s, seed %d: %s for %s, at %s",
-              proof.module().name(), SEED, expected, what, state.values())
-          .isTrue();
+      Function<Term, Expr> claim =
+          translation.andThen(formula -> expected ? formula : not(formula));
+      Expr asWritten = claim.apply(term);
+      if (!PROVER.proves(TRUE, asWritten)) {
+        String description =
+            "%s, seed %d: %s for %s, at %s"
+                .formatted(proof.module().name(), SEED, expected, what, state.values());
+        assertThat(PROVER.proves(TRUE, not(asWritten)))
+            .as("the opposite of %s", description)
+            .isFalse();
+        assertThat(PROVER.proves(TRUE, claim.apply(listed.rewrite(term))))
+            .as("%s", description)
+            .isTrue();
+      }
+    }
+
+    /** Returns the elements of a set that is written as a list, or is a constant with a name. */
+    private Optional<List<Term>> elements(Term set) {
+      return switch (set) {
+        case Term.Operation list when list.operator() == Operator.SET ->
+            Optional.of(list.operands());
+        case Term.Constant constant ->
+            Optional.of(elements("ValueOf" + constant.name(), set.place()));
+        case Term.Call call when call.arguments().isEmpty() && TermSyntax.isConstant(call) ->
+            Optional.of(elements(call.definition().name(), set.place()));
+        default -> Optional.empty();
+      };
+    }
+
+    /** Returns a new constant for each element that TLC finds in a defined set. */
+    private List<Term> elements(String set, Term.Place place) {
+      TlaValue value = assertDoesNotThrow(() -> tlc.evaluate(set, states.getFirst()));
+      List<Term> terms = new ArrayList<>();
+      for (TlaValue element : ((TlaValue.SetOf) value).elements()) {
+        String name = "element " + element;
+        constantValues.put(name, literals.of(element));
+        terms.add(new Term.Constant(name, place));
+      }
+      return terms;
     }
 
     private Term body(String name) {
