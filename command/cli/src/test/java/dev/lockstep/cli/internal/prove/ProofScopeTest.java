@@ -197,9 +197,9 @@ final class ProofScopeTest {
         VARIABLE q
         BoundedSeq(S) == %s
         Init == q = <<>>
-        Next == q' = Append(q, 1)
+        Next == q \\in Seq({1}) /\\ q' = Append(q, 1)
         Short == Len(q) <= 2
-        Inv == q \\in Seq({1})
+        Inv == \\A i \\in 1..Len(q) : q[i] = 1
         """
             .formatted(sequences);
 
@@ -218,16 +218,17 @@ final class ProofScopeTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "x \\in Nat /\\ {x} \\subseteq Ballot; K = 1 Nat <- Many; My  proved (",
-        "CASE x > 1 -> x \\in Nat [] OTHER -> x = 1; K = 1 Nat <- Many; My  proved (",
+        "x \\in Nat /\\ {x} \\subseteq Ballot; K = 1 Nat <- Many; not as configured",
+        "CASE x > 1 -> x \\in Nat [] OTHER -> x = 1; K = 1 Nat <- Many; not as configured",
         "\\A n \\in Ballot : x + n > 0; K = 1 Ballot <- Many; My  proved (",
         "\\E n \\in Ballot : n = x + 1; K = 1 Ballot <- Many; not as configured",
         "x \\in {k \\in Int : \\E n \\in Nat : n = k + 1}; K = 1 Nat <- Many; not as configured",
         "LET F(S) == {x + 1 \\in S} IN TRUE \\in F(Nat); K = 1 Nat <- Many; not as configured",
-        "LET F(S) == S \\cup {-1} IN <<x>> \\in [{1} -> F(Nat)]; K = 1 Nat <- Many; My  proved (",
+        "LET F(S) == S \\cup {-1} IN <<x>> \\in [{1} -> F(Nat)]; K = 1 Nat <- Many; not as"
+            + " configured",
         "{} \\in {{k + 1} \\ Nat : k \\in {x}}; K = 1 Nat <- Many; not as configured",
         "<<0>> \\in [{1} \\cup ({x + 1} \\ Nat) -> {0}]; K = 1 Nat <- Many; not as configured",
-        "<<x>> \\in UNION {[1..n -> Nat] : n \\in {1}}; K = 1 Nat <- Many; My  proved (",
+        "<<x>> \\in UNION {[1..n -> Nat] : n \\in {1}}; K = 1 Nat <- Many; not as configured",
         "TRUE; K <- Least Ballot <- FromK Other <- Few; not as configured",
         "TRUE; K = 1 Ballot <- Filtered Above <- AnyWide; The configuration replaces Above"
       })
@@ -354,7 +355,9 @@ final class ProofScopeTest {
   @ValueSource(
       strings = {
         "THEOREM Init /\\ [][Next]_x /\\ [][x' = 1]_x => []One",
-        "THEOREM LET Own == Spec /\\ [][x' = 1]_x IN Own => []One"
+        "THEOREM LET Own == Spec /\\ [][x' = 1]_x IN Own => []One",
+        "Own(n) == Spec /\\ [][x' = n]_x\nTHEOREM Own(1) => []One",
+        "Own(n) == Spec /\\ [][x' = n]_x\nTHEOREM \\A n \\in {1} : Own(n) => []One"
       })
   void a_restricted_spec_needs_no_name_to_differ_from_the_inherited_one(String theorem)
       throws IOException {
@@ -363,6 +366,25 @@ final class ProofScopeTest {
     prove("EXTENDS Base\n" + theorem, "", "--invariant", "One")
         .assertBadInput()
         .contains("SPECIFICATION");
+  }
+
+  @Test
+  void an_invariant_may_pass_an_action_to_an_operator_that_only_tests_if_it_is_enabled()
+      throws IOException {
+    String body =
+        BALLOTS
+            + """
+            Can(action) == ENABLED action
+            Does(action) == Can(action) /\\ action
+            Reset == x > 0 /\\ x' = 1
+            Always == Inv /\\ Can(Reset)
+            Sometimes == Can(x = 1 /\\ Reset)
+            Step == Can(Reset) /\\ Does(Reset)
+            """;
+
+    prove(body, "", "--invariant", "Always").assertSucceeded();
+    prove(body, "", "--invariant", "Sometimes").assertViolated();
+    prove(body, "", "--invariant", "Step").assertBadInput().contains("is not a state predicate");
   }
 
   @Test

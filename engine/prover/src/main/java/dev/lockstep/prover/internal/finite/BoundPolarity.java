@@ -4,7 +4,6 @@ import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
-import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,11 +20,9 @@ final class BoundPolarity {
   private static final int MIXED = 0;
 
   private final Predicate<Term> isBoundedSet;
-  private final boolean ignoresTypeClaims;
 
-  private BoundPolarity(Predicate<Term> isBoundedSet, boolean ignoresTypeClaims) {
+  private BoundPolarity(Predicate<Term> isBoundedSet) {
     this.isBoundedSet = isBoundedSet;
-    this.ignoresTypeClaims = ignoresTypeClaims;
   }
 
   /**
@@ -34,7 +31,7 @@ final class BoundPolarity {
    * @param all the configuration's replacements, whose substitutes may also use the bounded set
    */
   static boolean onlyRemovesBehaviours(Replacement bound, List<Replacement> all, Proof proof) {
-    BoundPolarity polarity = new BoundPolarity(bound::appliesTo, /* ignoresTypeClaims= */ false);
+    BoundPolarity polarity = new BoundPolarity(bound::appliesTo);
     return Stream.of(
             proof.specifications().stream()
                 .flatMap(spec -> Stream.concat(spec.init().stream(), Stream.of(spec.next()))),
@@ -48,12 +45,9 @@ final class BoundPolarity {
         .allMatch(term -> polarity.occursOnlyPositively(term, POSITIVE));
   }
 
-  /**
-   * Returns whether a bound can only weaken the properties that the theorems claim. A claim of
-   * membership, as in a type invariant, is taken to be about the unbounded set.
-   */
+  /** Returns whether a bound can only weaken the properties that the theorems claim. */
   static boolean onlyWeakensClaims(Replacement bound, Proof proof) {
-    BoundPolarity polarity = new BoundPolarity(bound::appliesTo, /* ignoresTypeClaims= */ true);
+    BoundPolarity polarity = new BoundPolarity(bound::appliesTo);
     return proof.theorems().stream()
         .filter(theorem -> !theorem.properties().isEmpty())
         .flatMap(theorem -> theorem.claims().stream())
@@ -73,62 +67,9 @@ final class BoundPolarity {
         && !occursOnlyPositively(call.definition().body(), sign)) {
       return false;
     }
-    boolean isTypeClaim =
-        ignoresTypeClaims
-            && sign == NEGATIVE
-            && (TermSyntax.is(term, Operator.IN) || TermSyntax.is(term, Operator.SUBSETEQ));
     List<Term> parts = TermSyntax.parts(term);
     return IntStream.range(0, parts.size())
-        .allMatch(
-            i ->
-                (isTypeClaim && i == 1)
-                    ? occursOnlyAsType(parts.get(i), NEGATIVE)
-                    : occursOnlyPositively(parts.get(i), sign * signOfPart(term, i)));
-  }
-
-  /**
-   * Returns whether the set of a type claim uses the bounded set only as a component type, or in
-   * ways that can only weaken the claim. The condition of a filter, for example, is a claim itself.
-   *
-   * @param sign {@code MIXED} if a larger set may also falsify the claim, as a larger domain of a
-   *     function does, and otherwise {@code NEGATIVE}
-   */
-  private boolean occursOnlyAsType(Term set, int sign) {
-    if (!TermSyntax.mentions(set, isBoundedSet)) {
-      return true;
-    }
-    if (set instanceof Term.Call call && !occursOnlyAsType(call.definition().body(), sign)) {
-      return false;
-    }
-    List<Term> parts = TermSyntax.parts(set);
-    return IntStream.range(0, parts.size())
-        .allMatch(
-            i ->
-                isComponentType(set, i, sign)
-                    ? occursOnlyAsType(parts.get(i), sign * signOfPart(set, i))
-                    : occursOnlyPositively(parts.get(i), sign * signOfPart(set, i)));
-  }
-
-  private static boolean isComponentType(Term set, int index, int sign) {
-    return switch (set) {
-      case Term.Call call -> {
-        Term.Parameter parameter = call.definition().parameters().get(index);
-        Predicate<Term> isUse =
-            term -> term instanceof Term.Local local && local.parameter().equals(parameter);
-        yield new BoundPolarity(isUse, /* ignoresTypeClaims= */ true)
-            .occursOnlyAsType(call.definition().body(), sign);
-      }
-      case Term.Binder binder ->
-          binder.kind() == Term.Binder.Kind.MAP
-              || (binder.kind() == Term.Binder.Kind.FILTER && index == 0);
-      case Term.Operation operation ->
-          switch (operation.operator()) {
-            case CUP, CAP, PRODUCT, POWER_SET, UNION, RECORD_SET, FUNCTION_SET, SEQ -> true;
-            case SET_MINUS, IF, CASE -> signOfPart(set, index) == POSITIVE;
-            default -> false;
-          };
-      default -> false;
-    };
+        .allMatch(i -> occursOnlyPositively(parts.get(i), sign * signOfPart(term, i)));
   }
 
   private static int signOfPart(Term term, int index) {

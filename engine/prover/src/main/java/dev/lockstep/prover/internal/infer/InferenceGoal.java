@@ -64,14 +64,14 @@ record InferenceGoal(
         continue;
       }
       Optional<String> premise = nameOf(TermSyntax.operand(formula, 0), module);
-      for (Term claim : conjuncts(TermSyntax.operand(formula, 1))) {
+      for (Term claim : TermSyntax.conjuncts(TermSyntax.operand(formula, 1))) {
         if (premise.isPresent()
             && (spec.isEmpty() || spec.equals(premise))
             && isProvable(module, theorem, claim)) {
           spec = premise;
           nameOf(claim, module).ifPresent(properties::add);
           if (claim instanceof Term.Operation always && always.operator() == Operator.ALWAYS) {
-            conjuncts(always.operands().getFirst())
+            TermSyntax.conjuncts(always.operands().getFirst())
                 .forEach(one -> nameOf(one, module).ifPresent(invariants::add));
           }
         }
@@ -104,12 +104,6 @@ record InferenceGoal(
     } catch (TranslationException liveness) {
       return false;
     }
-  }
-
-  private static List<Term> conjuncts(Term formula) {
-    return formula instanceof Term.Operation and && and.operator() == Operator.AND
-        ? and.operands().stream().flatMap(operand -> conjuncts(operand).stream()).toList()
-        : List.of(formula);
   }
 
   /** Returns the name of a term, unless it is not visible to other modules, as in a LET. */

@@ -181,7 +181,7 @@ public final class Candidates {
 
   private static Stream<Claim> conjuncts(Claim claim) {
     return TermSyntax.is(claim.formula(), Operator.AND)
-        ? Claim.conjuncts(TermSyntax.unfold(claim.formula())).stream()
+        ? TermSyntax.conjuncts(TermSyntax.unfold(claim.formula())).stream()
             .flatMap(part -> Claim.invariants(part).stream())
             .map(
                 one ->

@@ -34,19 +34,12 @@ public record Claim(String name, Kind kind, Term formula, boolean isType) {
     boolean isType = inTypes || (isName(predicate) && nameOf(predicate).contains("Type"));
     List<Term> parts =
         TermSyntax.is(predicate, Operator.AND)
-            ? conjuncts(TermSyntax.unfold(predicate))
+            ? TermSyntax.conjuncts(TermSyntax.unfold(predicate))
             : List.of();
     if (!parts.isEmpty() && (!isName(predicate) || parts.stream().allMatch(Claim::isName))) {
       return parts.stream().flatMap(part -> invariants(part, isType).stream()).toList();
     }
     return List.of(new Claim(nameOf(predicate), Kind.ALWAYS, predicate, isType));
-  }
-
-  /** Returns the conjuncts as they are written, without unfolding names. */
-  static List<Term> conjuncts(Term formula) {
-    return formula instanceof Term.Operation operation && operation.operator() == Operator.AND
-        ? operation.operands().stream().flatMap(operand -> conjuncts(operand).stream()).toList()
-        : List.of(formula);
   }
 
   static boolean isName(Term term) {

@@ -25,11 +25,25 @@ import java.util.stream.Stream;
  */
 public record DefaultSpec(Term formula, String text) {
 
-  /** A spec and all its conjuncts, including those that {@link Specification} ignores. */
-  private record Candidate(Specification spec, List<Term> conjuncts) {
-    static Optional<Candidate> of(Term formula) {
+  /** A spec, and its further conjuncts that may exclude a finite run. */
+  private record Candidate(Specification spec, Set<Term> restrictions) {
+    static Optional<Candidate> of(Term formula, ModuleTree module) {
       return Specification.of(formula)
-          .map(spec -> new Candidate(spec, Specification.temporalConjuncts(formula)));
+          .map(spec -> of(spec, Specification.temporalConjuncts(formula), module));
+    }
+
+    static Candidate of(Specification spec, List<Term> conjuncts, ModuleTree module) {
+      return new Candidate(
+          spec,
+          conjuncts.stream()
+              .filter(TermSyntax::isTemporal)
+              .filter(
+                  one ->
+                      !Specification.isActionProperty(one)
+                          || !TermSyntax.operand(TermSyntax.operand(one, 0), 0).equals(spec.next()))
+              .filter(one -> !FairnessAnalysis.isFairnessOf(one, spec.next(), module))
+              .map(TermSyntax::unfold)
+              .collect(Collectors.toSet()));
     }
   }
 
@@ -81,15 +95,21 @@ public record DefaultSpec(Term formula, String text) {
             .anyMatch(keyword -> !config.names(keyword).isEmpty())) {
       return usual;
     }
-    Candidate inherited = Candidate.of(usual.formula).orElseThrow();
+    Candidate inherited = Candidate.of(usual.formula, module).orElseThrow();
     Set<String> extending = modulesAfter(home, module);
     Map<String, Candidate> defined = definedSpecs(module);
-    List<Candidate> stated =
+    List<ModuleTree.Statement> theorems =
         module.theorems().stream()
             .filter(theorem -> extending.contains(theorem.place().module()))
             .flatMap(theorem -> StatementParts.of(theorem).stream())
-            .flatMap(part -> specOf(part).stream())
             .toList();
+    if (theorems.stream()
+        .anyMatch(
+            one -> TermSyntax.mentions(one.formula(), DefaultSpec::assumesSpecWithParameters))) {
+      throw ambiguity(module, usual, "a theorem about a spec with parameters");
+    }
+    List<Candidate> stated =
+        theorems.stream().flatMap(one -> specOf(one, module).stream()).toList();
     List<Candidate> candidates =
         stated.isEmpty()
             ? defined.values().stream()
@@ -98,8 +118,7 @@ public record DefaultSpec(Term formula, String text) {
             : stated;
     BiPredicate<Candidate, Candidate> same =
         (a, b) ->
-            a.spec.isSameAs(b.spec)
-                && (stated.isEmpty() || restrictions(a, module).equals(restrictions(b, module)));
+            a.spec.isSameAs(b.spec) && (stated.isEmpty() || a.restrictions.equals(b.restrictions));
     if (candidates.stream().allMatch(one -> same.test(inherited, one))) {
       return usual;
     }
@@ -124,30 +143,32 @@ public record DefaultSpec(Term formula, String text) {
             .findFirst()
             .orElseThrow()
             .spec;
-    throw new TranslationException(
+    throw ambiguity(
+        module,
+        usual,
+        inherited.spec.isSameAs(other)
+            ? "a theorem about a spec with other conjuncts"
+            : "the spec " + other.name());
+  }
+
+  private static TranslationException ambiguity(
+      ModuleTree module, DefaultSpec inherited, String other) {
+    return new TranslationException(
         start(module),
         ("this module inherits %s from %s, but also has %s. Name the spec in a"
                 + " configuration, with SPECIFICATION, or with INIT and NEXT.")
-            .formatted(
-                usual.text,
-                home,
-                inherited.spec.isSameAs(other)
-                    ? "a theorem about a spec with other conjuncts"
-                    : "the spec " + other.name()));
+            .formatted(inherited.text, inherited.formula.place().module(), other));
   }
 
-  /** Returns the further conjuncts of a spec that may exclude a finite run. */
-  private static Set<Term> restrictions(Candidate candidate, ModuleTree module) {
-    Specification spec = candidate.spec;
-    return candidate.conjuncts.stream()
-        .filter(TermSyntax::isTemporal)
-        .filter(
-            one ->
-                !Specification.isActionProperty(one)
-                    || !TermSyntax.operand(TermSyntax.operand(one, 0), 0).equals(spec.next()))
-        .filter(one -> !FairnessAnalysis.isFairnessOf(one, spec.next(), module))
-        .map(TermSyntax::unfold)
-        .collect(Collectors.toSet());
+  private static boolean assumesSpecWithParameters(Term formula) {
+    return TermSyntax.is(formula, Operator.IMPLIES)
+        && Specification.temporalConjuncts(TermSyntax.operand(formula, 0)).stream()
+            .map(TermSyntax::unfold)
+            .anyMatch(
+                premise ->
+                    premise instanceof Term.Call call
+                        && !call.arguments().isEmpty()
+                        && TermSyntax.mentions(call, Specification::isActionProperty));
   }
 
   /** Returns the root module, and the modules whose definitions follow those of the given one. */
@@ -166,24 +187,25 @@ public record DefaultSpec(Term formula, String text) {
     Map<String, Candidate> specs = new LinkedHashMap<>();
     for (Map.Entry<String, Definition> one : module.definitions().entrySet()) {
       if (!one.getKey().contains("!") && one.getValue().parameters().isEmpty()) {
-        Candidate.of(Terms.call(one.getValue())).ifPresent(spec -> specs.put(one.getKey(), spec));
+        Candidate.of(Terms.call(one.getValue()), module)
+            .ifPresent(spec -> specs.put(one.getKey(), spec));
       }
     }
     return specs;
   }
 
-  private static Optional<Candidate> specOf(ModuleTree.Statement statement) {
+  private static Optional<Candidate> specOf(ModuleTree.Statement statement, ModuleTree module) {
     try {
       Theorem theorem = Theorem.of(statement);
       Specification spec = theorem.specifications().getFirst();
       // Histories and named premises are not part of the spec.
       List<Term> conjuncts =
-          Claim.conjuncts(TermSyntax.operand(statement.formula(), 0)).stream()
+          TermSyntax.conjuncts(TermSyntax.operand(statement.formula(), 0)).stream()
               .filter(one -> Specification.of(one).map(spec::isSameAs).orElse(true))
               .filter(one -> !Claim.isName(one) || !theorem.conditions().contains(one))
               .flatMap(one -> Specification.temporalConjuncts(one).stream())
               .toList();
-      return Optional.of(new Candidate(spec, conjuncts));
+      return Optional.of(Candidate.of(spec, conjuncts, module));
     } catch (TranslationException notAboutSafety) {
       return Optional.empty();
     }

@@ -64,7 +64,7 @@ public record SideLemma(
    * predicate comes after the action that gives the variables their values.
    */
   private static List<Term> conjuncts(Term premise) {
-    return Claim.conjuncts(premise).stream()
+    return TermSyntax.conjuncts(premise).stream()
         .map(SideLemma::withoutBrackets)
         .sorted(Comparator.comparing(SideLemma::isPrimed))
         .toList();

@@ -30,7 +30,7 @@ public record Theorem(
     Term formula = statement.formula();
     List<Term> premises =
         TermSyntax.is(formula, Operator.IMPLIES)
-            ? Claim.conjuncts(TermSyntax.operand(formula, 0))
+            ? TermSyntax.conjuncts(TermSyntax.operand(formula, 0))
             : List.of();
     List<Specification> specifications = new ArrayList<>();
     List<Term> conditions = new ArrayList<>();
@@ -74,14 +74,14 @@ public record Theorem(
     }
     List<String> properties = new ArrayList<>();
     List<Claim> claims = new ArrayList<>();
-    for (Term property : Claim.conjuncts(TermSyntax.operand(formula, 1))) {
+    for (Term property : TermSyntax.conjuncts(TermSyntax.operand(formula, 1))) {
       boolean invariant =
           !Claim.isName(property)
               && TermSyntax.is(property, Operator.ALWAYS)
               && !Specification.isActionProperty(property);
       String mark =
           TermSyntax.isTemporal(property) || TermSyntax.isConstant(property) ? "" : " (initially)";
-      (invariant ? Claim.conjuncts(TermSyntax.operand(property, 0)) : List.of(property))
+      (invariant ? TermSyntax.conjuncts(TermSyntax.operand(property, 0)) : List.of(property))
           .forEach(named -> properties.add(Claim.nameOf(named) + mark));
       Specification.temporalConjuncts(property)
           .forEach(part -> claims.addAll(claims(Claim.nameOf(property), part)));

@@ -6,8 +6,10 @@ import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Parameter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -43,6 +45,13 @@ public final class TermSyntax {
               .toList();
       default -> List.of();
     };
+  }
+
+  /** Returns the conjuncts of a formula as it is written, without unfolding any definition. */
+  public static List<Term> conjuncts(Term formula) {
+    return formula instanceof Term.Operation and && and.operator() == Operator.AND
+        ? and.operands().stream().flatMap(operand -> conjuncts(operand).stream()).toList()
+        : List.of(formula);
   }
 
   /** Returns whether any subterm of a term, or of a definition that it uses, passes the test. */
@@ -95,22 +104,42 @@ public final class TermSyntax {
 
   /** Returns whether a term refers to the next state. The primes under {@code ENABLED} do not. */
   public static boolean isAction(Term term) {
-    return isAction(term, new HashSet<>());
+    return occursOutsideEnabled(
+        term,
+        part -> part instanceof Term.Operation operation && PRIMING.contains(operation.operator()),
+        new HashMap<>());
   }
 
-  private static boolean isAction(Term term, Set<Definition> seen) {
-    if (term instanceof Term.Operation operation) {
-      if (operation.operator() == Operator.ENABLED) {
-        return false;
-      }
-      if (PRIMING.contains(operation.operator())) {
-        return true;
-      }
+  private static boolean occursOutsideEnabled(
+      Term term, Predicate<Term> test, Map<Definition, Boolean> known) {
+    if (term instanceof Term.Operation operation && operation.operator() == Operator.ENABLED) {
+      return false;
     }
-    return parts(term).stream().anyMatch(part -> isAction(part, seen))
-        || (term instanceof Term.Call call
-            && seen.add(call.definition())
-            && isAction(call.definition().body(), seen));
+    if (!(term instanceof Term.Call call)) {
+      return test.test(term)
+          || parts(term).stream().anyMatch(part -> occursOutsideEnabled(part, test, known));
+    }
+    Definition called = call.definition();
+    Boolean inBody = known.get(called);
+    if (inBody == null) {
+      inBody = occursOutsideEnabled(called.body(), test, known);
+      known.put(called, inBody);
+    }
+    return inBody
+        || IntStream.range(0, call.arguments().size())
+            .anyMatch(
+                i ->
+                    occursOutsideEnabled(call.arguments().get(i), test, known)
+                        && !isOnlyUnderEnabled(called.parameters().get(i), called.body()));
+  }
+
+  /** Returns whether a body uses a parameter only as {@code Can(A) == ENABLED A} does. */
+  private static boolean isOnlyUnderEnabled(Term.Parameter parameter, Term body) {
+    return uses(body, Set.of(Operator.ENABLED))
+        && !occursOutsideEnabled(
+            body,
+            part -> part instanceof Term.Local local && local.parameter().equals(parameter),
+            new HashMap<>());
   }
 
   /** Returns whether the searches for lemmas cannot handle the construct at the root of a term. */
