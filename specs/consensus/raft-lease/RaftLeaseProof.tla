@@ -191,6 +191,6 @@ THEOREM HistorySpec /\ Past =>
   /\ []AppliedIsCommitted /\ PatienceIsKept /\ []PatientWhileLeased
   /\ []LeaseIsExclusive /\ []LeaderKnowsAll /\ LinearizableReads
 
-\* The state constraint of the small model.
-IsSmall == P!IsSmall
+\* The state constraint of the small model, in which Index also bounds the rounds.
+IsSmall == P!IsSmall /\ \A i \in Server : leaseRound[i] <= 4
 =============================================================================
