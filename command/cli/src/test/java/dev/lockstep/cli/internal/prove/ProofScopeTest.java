@@ -199,6 +199,7 @@ final class ProofScopeTest {
         Init == q = <<>>
         Next == q \\in Seq({1}) /\\ q' = Append(q, 1)
         Short == Len(q) <= 2
+        TypeOK == q \\in Seq({1})
         Inv == \\A i \\in 1..Len(q) : q[i] = 1
         """
             .formatted(sequences);
@@ -209,6 +210,10 @@ final class ProofScopeTest {
 
     if (isBound) {
       run.assertSucceeded();
+      // TLC also checks the state after the last step, in which q is longer than the bound.
+      prove(folder.resolve("My.tla"), "--invariant", "TypeOK")
+          .assertSucceeded()
+          .contains("not as configured");
     } else {
       run.assertInconclusive().contains("The configuration replaces Seq");
     }
@@ -356,6 +361,7 @@ final class ProofScopeTest {
       strings = {
         "THEOREM Init /\\ [][Next]_x /\\ [][x' = 1]_x => []One",
         "THEOREM LET Own == Spec /\\ [][x' = 1]_x IN Own => []One",
+        "THEOREM \\A n \\in {1} : Init /\\ [][x' = n]_x => []One",
         "Own(n) == Spec /\\ [][x' = n]_x\nTHEOREM Own(1) => []One",
         "Own(n) == Spec /\\ [][x' = n]_x\nTHEOREM \\A n \\in {1} : Own(n) => []One"
       })

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record DefaultSpec(Term formula, String text) {
 
-  /** A spec, and its further conjuncts that may exclude a finite run. */
+  /** A spec with its extra temporal conjuncts, which may forbid runs that Init and Next allow. */
   private record Candidate(Specification spec, Set<Term> restrictions) {
     static Optional<Candidate> of(Term formula, ModuleTree module) {
       return Specification.of(formula)
@@ -105,8 +105,8 @@ public record DefaultSpec(Term formula, String text) {
             .toList();
     if (theorems.stream()
         .anyMatch(
-            one -> TermSyntax.mentions(one.formula(), DefaultSpec::assumesSpecWithParameters))) {
-      throw ambiguity(module, usual, "a theorem about a spec with parameters");
+            one -> TermSyntax.mentions(one.formula(), DefaultSpec::hasParameterizedPremise))) {
+      throw ambiguity(module, usual, "a theorem whose spec or premise has parameters");
     }
     List<Candidate> stated =
         theorems.stream().flatMap(one -> specOf(one, module).stream()).toList();
@@ -160,15 +160,13 @@ public record DefaultSpec(Term formula, String text) {
             .formatted(inherited.text, inherited.formula.place().module(), other));
   }
 
-  private static boolean assumesSpecWithParameters(Term formula) {
+  /** Returns whether a premise constrains the steps, and has arguments or bound names. */
+  private static boolean hasParameterizedPremise(Term formula) {
     return TermSyntax.is(formula, Operator.IMPLIES)
         && Specification.temporalConjuncts(TermSyntax.operand(formula, 0)).stream()
             .map(TermSyntax::unfold)
-            .anyMatch(
-                premise ->
-                    premise instanceof Term.Call call
-                        && !call.arguments().isEmpty()
-                        && TermSyntax.mentions(call, Specification::isActionProperty));
+            .filter(premise -> TermSyntax.mentions(premise, Specification::isActionProperty))
+            .anyMatch(premise -> premise instanceof Term.Call || TermSyntax.hasFreeNames(premise));
   }
 
   /** Returns the root module, and the modules whose definitions follow those of the given one. */
@@ -217,7 +215,8 @@ public record DefaultSpec(Term formula, String text) {
       throw new TranslationException(
           formula.place(),
           name
-              + " does not have the form Init /\\ [][Next]_vars. Name another spec in a"
+              + " does not have the form Init /\\ [][Next]_vars, or has it only inside an operator"
+              + " with parameters. Write it in that form, or name another spec in a"
               + " configuration, with SPECIFICATION, or with INIT and NEXT.");
     }
     return new DefaultSpec(formula, name);

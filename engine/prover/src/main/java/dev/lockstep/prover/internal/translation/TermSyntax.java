@@ -133,7 +133,7 @@ public final class TermSyntax {
                         && !isOnlyUnderEnabled(called.parameters().get(i), called.body()));
   }
 
-  /** Returns whether a body uses a parameter only as {@code Can(A) == ENABLED A} does. */
+  /** Returns whether a body contains {@code ENABLED}, and never uses a parameter outside it. */
   private static boolean isOnlyUnderEnabled(Term.Parameter parameter, Term body) {
     return uses(body, Set.of(Operator.ENABLED))
         && !occursOutsideEnabled(

@@ -207,6 +207,15 @@ public final class TransitionSplitter {
     if (formula.is(Operator.UNCHANGED) && !initial) {
       return Optional.of(keep(formula.operand(0).flatten(Operator.TUPLE), partial, then));
     }
+    if (formula.is(Operator.STEP_AND_CHANGE) && !initial) {
+      return Optional.of(
+          split(
+              formula.operand(0),
+              partial,
+              next ->
+                  scope.andThen(
+                      not(evaluator(next).unchanged(formula.operand(1))), () -> then.apply(next))));
+    }
     return assign(formula, partial, then);
   }
 

@@ -55,6 +55,8 @@ final class ContractsAgreeWithTlcTest {
           "ENABLED (\\E n \\in 0..x : (x' = n /\\ n > 2) \\/ (y' = n /\\ x = 0))",
           "ENABLED (CASE x = 0 -> x' = 1 [] x = 1 -> x' \\in {} [] OTHER -> x' = 3 /\\ x' > x)",
           "ENABLED (x' = 0 /\\ ~ENABLED (x' = x /\\ x' > 1))",
+          "ENABLED <<x' = 1>>_x",
+          "ENABLED <<x' \\in 1..x /\\ y' = y>>_<<x, y>>",
           "ENABLED Take(x)",
           "Floor(y + 1, x + 1) = 2 /\\ Floor(x, 3) < 3",
           "Twice([a |-> x] @@ [a |-> 7, b |-> TRUE]) > 3",

@@ -116,13 +116,14 @@ final class ProveAgreesWithCheckTest {
     constants.putIfAbsent("None", new TlaValue.ModelValue("None"));
     Optional<ModelChecker.Result> checked = Optional.empty();
     // TLC's CHOOSE prefers the model value that the configuration mentions first. A theorem must
-    // hold for every choice, so a violation with any order of the constants refutes it.
+    // hold for every choice, so each constant comes first in turn, and one violation is enough.
     for (String first : List.copyOf(constants.keySet())) {
       Configuration ordered =
           new Configuration(
               new LinkedHashMap<>(constants), new TreeMap<>(), List.of(), new TreeMap<>(), false);
-      checked = check(source, ordered, List.of(run.claim()));
-      if (checked.isEmpty() || checked.get().violation().isPresent()) {
+      Optional<ModelChecker.Result> result = check(source, ordered, List.of(run.claim()));
+      checked = result.isPresent() ? result : checked;
+      if (checked.flatMap(ModelChecker.Result::violation).isPresent()) {
         break;
       }
       constants.putLast(first, constants.get(first));

@@ -29,7 +29,7 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
   private static final Duration BUDGET =
       Duration.ofSeconds(Long.getLong("lockstep.inferSeconds", 300));
 
-  /** Returns the name of the verdict on invariants that a model violates, or "REFUSED". */
+  /** Tries to prove invariants that a model violates. Returns the verdict's name, or "REFUSED". */
   String outcome(SpecSource model, Map<String, String> overrides, List<String> broken)
       throws IOException, SpecException {
     SpecSource spec = withOnlyConstants(model, files.protocol().specification());

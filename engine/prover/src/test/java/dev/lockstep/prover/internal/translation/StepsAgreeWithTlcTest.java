@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
-import dev.lockstep.prover.internal.finite.ListedSubsets;
+import dev.lockstep.prover.internal.finite.PowerSetExpander;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.proof.TransitionSystem;
@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,6 +69,10 @@ final class StepsAgreeWithTlcTest {
   private static final Pattern LITERAL_SETS =
       Pattern.compile("(\\w+) = (\\{(?:[-\\d, ]|\"\\w*\")+})");
   private static final Catalog CATALOG = Catalog.load();
+
+  /** The proofs in which the solver would have to guess a subset, which it does not do. */
+  private static final Set<String> WITH_SUBSETS =
+      Set.of("ConsistentHashingProof", "PaxosWireProof", "RaftMembershipProof", "RaftWireProof");
 
   @AutoClose
   private static final ImplicationProver PROVER = new ImplicationProver(SmtSolver.bundled());
@@ -168,7 +173,7 @@ final class StepsAgreeWithTlcTest {
     private final LiteralConverter literals = new LiteralConverter(scope);
     private final List<SpecState> states = new ArrayList<>();
     private final Map<String, SymbolicValue> constantValues = new HashMap<>();
-    private final ListedSubsets listed = new ListedSubsets(this::elements);
+    private final PowerSetExpander expander = new PowerSetExpander(this::elements);
     private final SymbolicEvaluator constants;
 
     Run(Proof proof, ModuleTree module, Spec tlc) throws SpecException {
@@ -293,9 +298,9 @@ final class StepsAgreeWithTlcTest {
     }
 
     /**
-     * Asserts that the solver proves TLC's result. The solver does not guess a set as the witness
-     * of a quantifier. If it proves neither that result nor its opposite, the subsets are listed
-     * for it.
+     * Asserts that the solver proves TLC's result. For the protocols in {@link #WITH_SUBSETS}, it
+     * may prove neither that result nor its opposite. It must then prove the result after each
+     * {@code SUBSET S} is replaced by an enumeration.
      */
     private void agree(
         String what, Term term, Function<Term, Expr> translation, boolean expected, SpecState state)
@@ -307,16 +312,17 @@ final class StepsAgreeWithTlcTest {
         String description =
             "%s, seed %d: %s for %s, at %s"
                 .formatted(proof.module().name(), SEED, expected, what, state.values());
+        assertThat(WITH_SUBSETS).as("%s", description).contains(proof.module().name());
         assertThat(PROVER.proves(TRUE, not(asWritten)))
             .as("the opposite of %s", description)
             .isFalse();
-        assertThat(PROVER.proves(TRUE, claim.apply(listed.rewrite(term))))
+        assertThat(PROVER.proves(TRUE, claim.apply(expander.rewrite(term))))
             .as("%s", description)
             .isTrue();
       }
     }
 
-    /** Returns the elements of a set that is written as a list, or is a constant with a name. */
+    /** Returns the elements of a set enumeration, a constant, or a constant definition. */
     private Optional<List<Term>> elements(Term set) {
       return switch (set) {
         case Term.Operation list when list.operator() == Operator.SET ->

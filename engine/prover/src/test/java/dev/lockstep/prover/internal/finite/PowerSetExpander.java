@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Rewrites each {@code SUBSET S} as a list of all subsets, if the elements of S are known. */
-public final class ListedSubsets {
+public final class PowerSetExpander {
   private final Function<Term, Optional<List<Term>>> elements;
   private final Map<Definition, Definition> rewritten = new HashMap<>();
 
-  public ListedSubsets(Function<Term, Optional<List<Term>>> elements) {
+  public PowerSetExpander(Function<Term, Optional<List<Term>>> elements) {
     this.elements = elements;
   }
 
