@@ -2,14 +2,11 @@ package dev.lockstep.prover.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Lists;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.mutation.MutatedModule;
 import dev.lockstep.mutation.MutationModel;
 import dev.lockstep.mutation.MutationPlan;
-import dev.lockstep.mutation.MutationReport;
-import dev.lockstep.mutation.MutationRun;
 import dev.lockstep.mutation.SpecMutant;
 import dev.lockstep.prover.internal.infer.InferenceRun;
 import dev.lockstep.prover.internal.proof.Obligation;
@@ -21,10 +18,12 @@ import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
+import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.sessions.TrustedReduction;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
@@ -35,12 +34,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,8 +66,11 @@ final class WrongSpecsTest {
     REFUSED
   }
 
-  /** The number of violating mutants of a protocol after which no further batch is tried. */
+  /** The number of violating mutants of a protocol after which no further one is tried. */
   private static final int MAX_MUTANTS = Integer.getInteger("lockstep.mutants", 1_000_000);
+
+  private static final Duration SEARCH_BUDGET =
+      Duration.ofSeconds(Long.getLong("lockstep.searchSeconds", 600));
 
   @AutoClose private static final SmtSolver SOLVER = new CachingSolver();
 
@@ -283,24 +285,26 @@ final class WrongSpecsTest {
         models = modelsThatCheck(proved, files, /* free= */ true);
         plan = MutationPlan.of(models, isInSpec);
       }
-      MutationRun.Options options =
-          new MutationRun.Options(
-              Runtime.getRuntime().availableProcessors(),
-              Duration.ofMinutes(10),
-              OptionalLong.empty(),
-              /* everyProperty= */ false);
       ProofSource right = ProofSource.of(files);
       ObligationOrder order = order(right);
       ProofSource wrong =
           new ProofSource(MutatedModule.in(folder, right.spec()), right.overrides());
-      for (List<SpecMutant> batch : Lists.partition(shuffled(plan), MAX_MUTANTS)) {
-        MutationPlan part = plan.only(batch::contains);
-        for (MutationReport.Result result :
-            MutationRun.run(models, List.of(), part, options, (what, done, all) -> {}).results()) {
-          if (result.property().filter(proved::contains).isPresent()) {
-            MutatedModule.of(result.mutant()).write(folder);
-            statuses.put(result.mutant().id(), attempt(wrong::parse, order));
-            inferForMutant(files, result).ifPresent(one -> inferred.put(result.mutant().id(), one));
+      for (SpecMutant mutant : shuffled(plan)) {
+        MutatedModule.of(mutant).write(folder);
+        for (MutationModel model : models) {
+          SpecSource source = MutatedModule.in(folder, model.source());
+          Optional<String> broken =
+              plan.reached().getOrDefault(model.name(), Set.of()).contains(mutant.mutation())
+                  ? violatedProperty(source, model.total().orElseThrow()).filter(proved::contains)
+                  : Optional.empty();
+          if (broken.isPresent()) {
+            statuses.put(mutant.id(), attempt(wrong::parse, order));
+            if (Configuration.of(source).names(Configuration.INVARIANT).contains(broken.get())) {
+              inferred.put(
+                  mutant.id(),
+                  inference(files).outcome(source, right.overrides(), List.of(broken.get())));
+            }
+            break;
           }
         }
         if (statuses.size() >= MAX_MUTANTS) {
@@ -314,20 +318,22 @@ final class WrongSpecsTest {
     assertThat(inferred).doesNotContainValue(Verdict.HOLDS.name());
   }
 
-  /** Runs inference on the mutant in the folder, if the property that it breaks is an invariant. */
-  private Optional<String> inferForMutant(SpecFiles files, MutationReport.Result killed)
-      throws IOException, SpecException {
-    SpecSource model = files.model(files.protocol().model(killed.model()));
-    String broken = killed.property().orElseThrow();
-    if (!Configuration.of(model).names(Configuration.INVARIANT).contains(broken)) {
+  /**
+   * Checks a mutant with the limits of {@code lockstep mutants}. A whole {@code MutationRun} would
+   * also check each property by itself, which takes most of its time.
+   */
+  private static Optional<String> violatedProperty(SpecSource mutant, long originalStates)
+      throws InterruptedException {
+    ModelChecker.Options limits =
+        ModelChecker.Options.deterministic()
+            .withFingerprintBytes(1 << 25)
+            .withBudget(SEARCH_BUDGET)
+            .withMaxStates(Math.max(100_000, 20 * originalStates));
+    try {
+      return TrustedReduction.check(mutant, limits).property();
+    } catch (SpecException cannotEvaluate) {
       return Optional.empty();
     }
-    return Optional.of(
-        inference(files)
-            .outcome(
-                MutatedModule.in(folder, model),
-                files.protocol().substitutions(),
-                List.of(broken)));
   }
 
   private WrongSpecInference inference(SpecFiles files) {
@@ -374,6 +380,7 @@ final class WrongSpecsTest {
         }
       }
     }
+    models.sort(Comparator.comparingLong(model -> model.total().orElseThrow()));
     return models;
   }
 
