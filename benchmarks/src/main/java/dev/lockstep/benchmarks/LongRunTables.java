@@ -51,6 +51,9 @@ final class LongRunTables {
       twoPhaseCommit("two-phase commit, safety", "{rm1, rm2, rm3, rm4, rm5, rm6}", "");
   private static final Model TERMINATION =
       twoPhaseCommit("two-phase commit, liveness", "{rm1, rm2, rm3, rm4, rm5}", " Termination");
+  private static final Model LONG_TERMINATION =
+      twoPhaseCommit(
+          "two-phase commit, liveness", "{rm1, rm2, rm3, rm4, rm5, rm6}", " Termination");
 
   private LongRunTables() {}
 
@@ -101,7 +104,7 @@ final class LongRunTables {
     ResultTable table =
         new ResultTable(
             "model | states | checkpoints | without | with | processor time | elapsed time");
-    for (Model model : List.of(clocks(11), TERMINATION)) {
+    for (Model model : List.of(clocks(11), LONG_TERMINATION, TERMINATION)) {
       Path spec = model.writeTo(folder);
       String options = checkpointOptions("--checkpoint", spec, INTERVAL_SECONDS);
       List<Pair> pairs = new ArrayList<>();
