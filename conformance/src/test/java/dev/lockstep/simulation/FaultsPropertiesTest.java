@@ -41,7 +41,7 @@ import net.jqwik.api.lifecycle.BeforeContainer;
 @Tag("protocol")
 class FaultsPropertiesTest {
 
-  private static final List<String> PROTOCOLS = Selection.current().protocols(Level.LONG);
+  private static final List<String> PROTOCOLS = simulatedProtocols();
 
   /**
    * The highest rate of duplication. If every message were duplicated for ever, no node would make
@@ -55,6 +55,18 @@ class FaultsPropertiesTest {
   private static final Map<String, Loaded> SPECS = new TreeMap<>();
 
   private record Loaded(SpecFiles files, Spec spec, Subject<?> subject) {}
+
+  /**
+   * Returns the selected protocols that have code, which a wire spec does not. A property needs at
+   * least one input, so two-phase commit is used if there is no other.
+   */
+  private static List<String> simulatedProtocols() {
+    List<String> names =
+        Selection.current().protocols(Level.LONG).stream()
+            .filter(name -> Subjects.of(name, 3).isPresent())
+            .toList();
+    return names.isEmpty() ? List.of("two-phase-commit") : names;
+  }
 
   @BeforeContainer
   static void load() throws Exception {
