@@ -8,6 +8,7 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.internal.LatitudeModule;
 import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
+import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.simulation.Faults;
@@ -17,7 +18,6 @@ import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
 import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
-import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
@@ -26,7 +26,6 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.sessions.TrustedReduction;
 import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validator;
 import java.nio.file.Path;
@@ -117,10 +116,13 @@ class LatitudeTest {
       throws Exception {
     Subject<?> subject = Subjects.of(name, 3).orElseThrow();
     try (RunSpecs specs = RunSpecs.of(catalog, catalog.protocol(name), new TreeMap<>())) {
-      TraceHeader header = Simulation.unchecked(subject, Faults.DEFAULT, 1).record(1, 0).header();
-      if (specs.spec(header, name) instanceof SpecWithLatitude spec) {
+      Recording<?> log = Simulation.unchecked(subject, Faults.DEFAULT, EVENTS).record(1, 0);
+      if (specs.spec(log.header(), name) instanceof SpecWithLatitude spec) {
+        // A state may have infinitely many steps, as in raft-node, so ask for the logged one.
+        TraceEvent first = log.events().getFirst();
         assertThat(
-                spec.widerSteps(spec.initialStates().getFirst(), ActionFilter.ALL, TraceEvent.ANY))
+                spec.widerSteps(
+                    spec.initialStates().getFirst(), EventFilter.of(first.steps()), first))
             .isNotEmpty();
         for (Mutant<?> mutant : MutantSet.of(name).orElseThrow().mutants()) {
           compare(spec, Subjects.mutated(subject, mutant.id()).orElseThrow(), name + " " + mutant);
