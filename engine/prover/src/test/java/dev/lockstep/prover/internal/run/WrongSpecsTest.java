@@ -19,6 +19,7 @@ import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecSource;
@@ -323,7 +324,7 @@ final class WrongSpecsTest {
    * also check each property by itself, which takes most of its time.
    */
   private static Optional<String> violatedProperty(SpecSource mutant, long originalStates)
-      throws InterruptedException {
+      throws SpecException, InterruptedException {
     ModelChecker.Options limits =
         ModelChecker.Options.deterministic()
             .withFingerprintBytes(1 << 25)
@@ -332,6 +333,8 @@ final class WrongSpecsTest {
     try {
       return TrustedReduction.check(mutant, limits).property();
     } catch (SpecException cannotEvaluate) {
+      // A mutant may cause an evaluation error, but one that does not load must fail the test.
+      Spec.load(mutant).close();
       return Optional.empty();
     }
   }
