@@ -146,12 +146,14 @@ final class OperationsGuideTest {
 
     String address = cluster.freeAddress();
     cluster.succeed("set-address", "c", address);
-    OperatedCluster.await(
-        () -> cluster.node("c").status().voters().containsValue(address),
-        cluster.node("c")::status);
+    // A node reports an entry before it has stored it. Without b, a write needs the disk of c.
+    cluster.stop("b");
+    assertThat(write(cluster.address("a"))).isEqualTo(3);
+    assertThat(cluster.node("c").status().voters()).containsEntry("c", address);
+
     cluster.stop("c");
     cluster.start(cluster.builder("c"));
-    assertThat(write(address)).isEqualTo(3);
+    assertThat(write(address)).isEqualTo(4);
   }
 
   @Test
