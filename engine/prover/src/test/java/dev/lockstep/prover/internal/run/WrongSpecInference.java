@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferenceRun;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
@@ -79,7 +80,11 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
     try {
       InferenceRun run =
           new InferenceRun(source, folder, CatalogProofs.solving(solver), (what, done, all) -> {});
-      return Optional.of(run.result(BUDGET).verdict());
+      InferenceResult result = run.result(BUDGET);
+      System.out.printf(
+          "Inference ends after %d ms: %s %s%n",
+          result.elapsed().toMillis(), result.verdict(), result.notes());
+      return Optional.of(result.verdict());
     } catch (TranslationException refusal) {
       System.out.println("Inference refuses a wrong spec: " + refusal.getMessage());
       return Optional.empty();

@@ -299,6 +299,7 @@ final class WrongSpecsTest {
                   ? violatedProperty(source, model.total().orElseThrow()).filter(proved::contains)
                   : Optional.empty();
           if (broken.isPresent()) {
+            System.out.printf("%s violates %s in %s%n", mutant.id(), broken.get(), model.name());
             statuses.put(mutant.id(), attempt(wrong::parse, order));
             if (Configuration.of(source).names(Configuration.INVARIANT).contains(broken.get())) {
               inferred.put(
@@ -375,6 +376,10 @@ final class WrongSpecsTest {
             config.names(Configuration.PROPERTY).stream().filter(proved::contains).toList();
         if (!invariants.isEmpty() || !properties.isEmpty()) {
           String text = config.checking(invariants, properties, /* deadlock= */ false).text();
+          if (module.definitions().containsKey("Fairness")) {
+            // The prover ignores fairness, and extending each run to a fair one takes long.
+            text += "\nCONSTANT Fairness = TRUE\n";
+          }
           models.add(
               new MutationModel(
                   model.name(),
