@@ -44,7 +44,7 @@ final class FairContinuation {
   /**
    * Returns whether the group's {@link TheoremGroup#otherConjuncts} are all fairness conditions.
    */
-  static boolean canBeTested(TheoremGroup group) {
+  private static boolean canBeTested(TheoremGroup group) {
     return group.otherConjuncts().stream()
         .allMatch(one -> isFairness(one) && FairnessAnalysis.hasConstantRanges(one));
   }
@@ -64,19 +64,20 @@ final class FairContinuation {
   /** Returns the note for a violating run for which {@link #canExtendFairly} is false. */
   static String unconfirmedNote(ProofCounterexample run) {
     return ("A run that violates %s was found, but Lockstep could not confirm that it extends to a"
-            + " behaviour that satisfies the fairness conditions.")
+                + " behaviour that satisfies the fairness conditions. To see the run, use a"
+                + " specification without them.")
         .formatted(run.claim());
   }
 
-  /**
-   * Returns whether a run certainly extends to a fair behaviour. The group must be one that {@link
-   * #canBeTested}.
-   */
+  /** Returns whether a run certainly extends to a fair behaviour. */
   static boolean canExtendFairly(
       ProofCounterexample run, SmallModelConfig config, TheoremGroup group)
       throws InterruptedException {
     if (group.otherConjuncts().isEmpty()) {
       return true;
+    }
+    if (!canBeTested(group)) {
+      return false;
     }
     Term fairness = new Term.Operation(Operator.AND, group.otherConjuncts(), group.place());
     boolean onlyWeak =

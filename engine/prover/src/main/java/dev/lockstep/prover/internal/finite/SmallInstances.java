@@ -93,7 +93,7 @@ public final class SmallInstances {
    */
   public Optional<ProofCounterexample> confirm(
       Map<String, TlaValue> values, List<Map<String, TlaValue>> run) throws InterruptedException {
-    if (!FairContinuation.canBeTested(group) || given.separatesChoices()) {
+    if (given.separatesChoices()) {
       return Optional.empty();
     }
     SmallModelConfig config = given.withoutConstants().with(values);

@@ -387,10 +387,7 @@ public final class SmallModel {
     }
     for (TheoremGroup group : TheoremGroup.of(proof)) {
       Set<SmallModelConfig> tried = new HashSet<>();
-      for (int size = 1;
-          FairContinuation.canBeTested(group)
-              && size <= (tried.isEmpty() ? MAX_SIZE : DEFAULT_SIZE);
-          size++) {
+      for (int size = 1; size <= (tried.isEmpty() ? MAX_SIZE : DEFAULT_SIZE); size++) {
         Optional<SmallModelConfig> config = ofSize(given.exact(), group, size);
         Optional<ProofCounterexample> found =
             config.isPresent() && tried.add(config.get())

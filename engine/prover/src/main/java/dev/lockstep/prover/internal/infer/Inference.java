@@ -21,6 +21,7 @@ import dev.lockstep.prover.internal.typing.SpecConstants;
 import dev.lockstep.prover.internal.typing.StateTypes;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.tlc.internal.term.Operator;
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
 /**
  * The main loop of an inference. It samples reachable states, selects lemmas, and learns from the
  * prover's counterexamples. It tries a small {@link Vocabulary} first, and then a rich one. No
- * limit depends on time, so the seed determines the result.
+ * limit of this search depends on time, so the seed determines the lemmas.
  */
 final class Inference {
 
@@ -75,6 +76,7 @@ final class Inference {
   private final SmallInstances small;
   private final List<Property> goals;
   private final ReachableStates reachable;
+  private Optional<SpecSource> uncheckedModel;
   private int checks;
 
   /** Reads the spec and the goal. It throws {@code TranslationException} if the prover would. */
@@ -92,6 +94,7 @@ final class Inference {
     InferenceGoal asked = InferenceGoal.of(module, config, source.invariants());
     this.goal = catalogProof(source).map(one -> asked.withAssumptionsOf(one, module)).orElse(asked);
     this.limits = limits;
+    this.uncheckedModel = limits.checksModel() ? Optional.of(source.spec()) : Optional.empty();
     this.checker = checker;
     this.report = report;
     this.listener = listener;
@@ -165,6 +168,7 @@ final class Inference {
         ProofResult result = check(invariant, quick);
         if (isStopped.getAsBoolean()
             || result.open().isEmpty()
+            || isViolatedInModel()
             || lacksFiniteness(result)
             || ++checks >= limits.checks()) {
           return;
@@ -177,7 +181,7 @@ final class Inference {
       }
       listener.onProgress("exploring small instances further", 0, 0);
       reachable.explore(2 * EXPLORED_STEPS);
-      if (isViolated(reachable)) {
+      if (isViolated(reachable) || isViolatedInModel()) {
         return;
       }
     }
@@ -225,6 +229,32 @@ final class Inference {
       }
     }
     return run.isPresent();
+  }
+
+  /**
+   * Checks the configured model, unless that has been done. Most proofs succeed sooner than this
+   * check ends, so it only follows a failed attempt.
+   */
+  private boolean isViolatedInModel() throws InterruptedException {
+    if (uncheckedModel.isEmpty()) {
+      return false;
+    }
+    listener.onProgress("checking the configured model", 0, 0);
+    Optional<List<Map<String, TlaValue>>> run =
+        ConfiguredModel.violation(uncheckedModel.get(), goal);
+    uncheckedModel = Optional.empty();
+    if (run.isEmpty()) {
+      return false;
+    }
+    Optional<ProofCounterexample> found =
+        small.confirm(small.configured().orElse(Map.of()), run.get());
+    if (found.isPresent()) {
+      reportViolation(found.get(), small.specChanges());
+      return true;
+    }
+    // The prover ignores fairness, so a run that may be unfair also rules out a proof.
+    small.unconfirmedViolationNote().ifPresent(report::note);
+    return small.unconfirmedViolationNote().isPresent();
   }
 
   private void reportViolation(ProofCounterexample run, SpecChanges changes) {

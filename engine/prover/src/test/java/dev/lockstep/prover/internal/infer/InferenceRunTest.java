@@ -106,6 +106,19 @@ final class InferenceRunTest {
       Safe == \\A p, q \\in Proc : pc[p] = "cs" /\\ pc[q] = "cs" => p = q
       """;
 
+  /** Only one state violates the invariant, and a random walk is very unlikely to reach it. */
+  private static final String COUNTERS =
+      """
+      CONSTANT N
+      ASSUME N \\in Nat
+      VARIABLES x, y
+      Init == x = 0 /\\ y = 0
+      Right == x < N /\\ x' = x + 1 /\\ y' = y
+      Up == y < N /\\ y' = y + 1 /\\ x' = x
+      Next == Right \\/ Up
+      Safe == x # 120 \\/ y # 7
+      """;
+
   @AutoClose private static final SmtSolver SOLVER = SmtSolver.bundled();
 
   @TempDir Path folder;
@@ -113,10 +126,19 @@ final class InferenceRunTest {
   private InferenceRun run(String body, int jobs, ProofRun.Listener listener) throws Exception {
     Path file = folder.resolve("My.tla");
     Files.writeString(file, "---- MODULE My ----\nEXTENDS Naturals, Sequences\n" + body + "====\n");
-    ProofSource source =
-        ProofSource.of(SpecSource.ofModule(file, List.of())).withInvariants(List.of("Safe"));
+    Path config = folder.resolve("My.cfg");
+    SpecSource spec =
+        Files.exists(config)
+            ? SpecSource.ofFiles(file, config, List.of())
+            : SpecSource.ofModule(file, List.of());
+    ProofSource source = ProofSource.of(spec).withInvariants(List.of("Safe"));
     return new InferenceRun(
         source, folder, new ObligationRunner(SOLVER, 2, SEED, jobs, 1), listener);
+  }
+
+  private InferenceResult inferWithConfig(String body, String config) throws Exception {
+    Files.writeString(folder.resolve("My.cfg"), config);
+    return infer(body, 1);
   }
 
   private InferenceResult infer(String body, int jobs) throws Exception {
@@ -192,6 +214,36 @@ final class InferenceRunTest {
     String late = SEQUENCES.replace("Safe == last < next", "Safe == last < next /\\ last # 500");
 
     assertThat(infer(late, 2).verdict()).as("seed %d", SEED).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_violation_that_the_samples_miss_is_found_in_the_configured_model() throws Exception {
+    InferenceResult result = inferWithConfig(COUNTERS, "INIT Init NEXT Next CONSTANT N = 150");
+
+    assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.VIOLATED);
+    assertThat(result.violation().orElseThrow().states()).hasSize(1 + 120 + 7);
+  }
+
+  @Test
+  void a_run_that_needs_a_replaced_definition_is_no_violation() throws Exception {
+    String body = COUNTERS + "Start == x = 120 /\\ y = 7\n";
+
+    InferenceResult result =
+        inferWithConfig(body, "INIT Init NEXT Next CONSTANT N = 150 Init <- Start");
+
+    assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.notes()).noneMatch(note -> note.contains("is false"));
+  }
+
+  @Test
+  void a_run_that_a_liveness_condition_may_exclude_is_explained() throws Exception {
+    String wrong = TOKEN.replace("has' = has \\ {a}", "has' = has");
+
+    InferenceResult result =
+        infer(wrong + "Spec == Init /\\ [][Next]_<<has, sent>> /\\ <>[]Safe\n", 1);
+
+    assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.notes()).singleElement().asString().startsWith("A run that violates Safe");
   }
 
   @Test

@@ -1,15 +1,20 @@
 package dev.lockstep.prover.internal.run;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferenceRun;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
+import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +38,7 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
   /** Tries to prove invariants that a model violates. Returns the verdict's name, or "REFUSED". */
   String outcome(SpecSource model, Map<String, String> overrides, List<String> broken)
       throws IOException, SpecException {
-    SpecSource spec = withOnlyConstants(model, files.protocol().specification());
+    SpecSource spec = withOnlyConstants(model, specificationFor(model, broken));
     Optional<Verdict> verdict = infer(new ProofSource(spec, overrides).withInvariants(broken));
     if (verdict.isEmpty()) {
       // Some specs leave it to their proof to declare the types of the constants.
@@ -41,6 +46,25 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
           infer(new ProofSource(withAssumptionsOfProof(spec), overrides).withInvariants(broken));
     }
     return verdict.map(Verdict::name).orElse("REFUSED");
+  }
+
+  /** Returns the protocol's specification, with its history if the invariants need that. */
+  private String specificationFor(SpecSource model, List<String> invariants) throws SpecException {
+    Map<String, Definition> definitions =
+        ModuleTrees.parse(model.module(), model.directories(), Map.of()).definitions();
+    String plain = files.protocol().specification();
+    Term spec = requireNonNull(definitions.get(plain)).body();
+    boolean needsHistory =
+        invariants.stream()
+            .map(name -> requireNonNull(definitions.get(name)).body())
+            .anyMatch(one -> TermSyntax.mentions(one, part -> isVariableOutside(part, spec)));
+    return needsHistory && definitions.containsKey("HistorySpec") ? "HistorySpec" : plain;
+  }
+
+  private static boolean isVariableOutside(Term term, Term spec) {
+    return term instanceof Term.Variable variable
+        && !TermSyntax.mentions(
+            spec, part -> part instanceof Term.Variable own && own.name().equals(variable.name()));
   }
 
   /**

@@ -29,6 +29,7 @@ import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.tlc.internal.term.Term;
+import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -375,11 +376,10 @@ final class WrongSpecsTest {
         List<String> properties =
             config.names(Configuration.PROPERTY).stream().filter(proved::contains).toList();
         if (!invariants.isEmpty() || !properties.isEmpty()) {
-          String text = config.checking(invariants, properties, /* deadlock= */ false).text();
-          if (module.definitions().containsKey("Fairness")) {
-            // The prover ignores fairness, and extending each run to a fair one takes long.
-            text += "\nCONSTANT Fairness = TRUE\n";
-          }
+          String text =
+              withoutFairness(config, module)
+                  .checking(invariants, properties, /* deadlock= */ false)
+                  .text();
           models.add(
               new MutationModel(
                   model.name(),
@@ -390,6 +390,13 @@ final class WrongSpecsTest {
     }
     models.sort(Comparator.comparingLong(model -> model.total().orElseThrow()));
     return models;
+  }
+
+  /** The prover ignores fairness, and extending a violating run to a fair one can take long. */
+  private static Configuration withoutFairness(Configuration config, ModuleTree module) {
+    return module.definitions().containsKey("Fairness")
+        ? config.withConstants(Map.of("Fairness", TlaValue.of(true)))
+        : config;
   }
 
   /**
