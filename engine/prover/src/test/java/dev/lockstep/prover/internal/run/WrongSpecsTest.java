@@ -1,5 +1,12 @@
 package dev.lockstep.prover.internal.run;
 
+import static dev.lockstep.prover.internal.run.MutantChecks.modelsThatCheck;
+import static dev.lockstep.prover.internal.run.MutantChecks.violatedProperty;
+import static dev.lockstep.prover.internal.run.ProtocolModels.mistake;
+import static dev.lockstep.prover.internal.run.ProtocolModels.models;
+import static dev.lockstep.prover.internal.run.ProtocolModels.overrides;
+import static dev.lockstep.prover.internal.run.ProtocolModels.provedModule;
+import static dev.lockstep.prover.internal.run.ProtocolModels.variant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.catalog.Model;
@@ -15,28 +22,19 @@ import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
-import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
-import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
-import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
-import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,9 +69,6 @@ final class WrongSpecsTest {
   /** The number of violating mutants of a protocol after which no further one is tried. */
   private static final int MAX_MUTANTS = Integer.getInteger("lockstep.mutants", 1_000_000);
 
-  private static final Duration SEARCH_BUDGET =
-      Duration.ofSeconds(Long.getLong("lockstep.searchSeconds", 600));
-
   @AutoClose private static final SmtSolver SOLVER = new CachingSolver();
 
   @TempDir Path folder;
@@ -101,7 +96,7 @@ final class WrongSpecsTest {
         }
         Object key = List.of(twin.module(), mistake);
         if (!byMistake.containsKey(key)) {
-          byMistake.put(key, attempt(() -> proofOfTwin(files, twin, mistake), order));
+          byMistake.put(key, attempt(() -> proofWith(files, twin.module(), mistake), order));
         }
         statuses.put(twin.name(), byMistake.get(key));
       }
@@ -157,97 +152,12 @@ final class WrongSpecsTest {
     }
   }
 
-  private static List<Model> models(SpecFiles files, Model.Kind kind) throws IOException {
-    List<Model> found = new ArrayList<>();
-    for (Model model : files.protocol().models()) {
-      if (model.kind() == kind && isOfSpec(files, model)) {
-        found.add(model);
-      }
-    }
-    return found;
-  }
-
-  /**
-   * Returns the replacements of definitions and constant operators that make up a twin's mistake. A
-   * replacement that a correct model has too usually only sets a bound, and is omitted. It is kept
-   * if it comes from the twins' module, or belongs to a variant that has the mistake.
-   */
-  private static Map<String, String> mistake(SpecFiles files, Model twin)
-      throws IOException, SpecException {
-    SpecSource source = files.model(twin);
-    ModuleTree module = ModuleTrees.parse(source.module(), source.directories(), Map.of());
-    Map<String, String> all = new TreeMap<>(Configuration.of(source).replacements());
-    all.keySet().removeAll(module.constants());
-    Map<String, String> mistake = new TreeMap<>(all);
-    for (Model model : files.protocol().models()) {
-      if (model.kind() == Model.Kind.HOLDS) {
-        Configuration.of(files.model(model)).replacements().forEach(mistake::remove);
-      }
-    }
-    all.forEach(
-        (name, replacement) -> {
-          if (isInModuleOfTwins(module, replacement)) {
-            mistake.put(name, replacement);
-          }
-        });
-    if (isInVariant(module, all, mistake.keySet())) {
-      // The first correct model is of the plain protocol, so its replacements only set bounds.
-      Map<String, String> variant = new TreeMap<>(all);
-      Configuration.of(files.model(models(files, Model.Kind.HOLDS).getFirst()))
-          .replacements()
-          .forEach(variant::remove);
-      mistake.putAll(variant);
-    }
-    files
-        .protocol()
-        .substitutions()
-        .forEach(
-            (name, assumed) -> {
-              if (!all.getOrDefault(name, assumed).equals(assumed)) {
-                mistake.put(name, all.get(name));
-              }
-            });
-    return mistake;
-  }
-
-  /** Returns whether the spec uses a wrong definition only through another replacement. */
-  private static boolean isInVariant(
-      ModuleTree module, Map<String, String> replacements, Set<String> wrong) {
-    return replacements.entrySet().stream()
-        .filter(one -> !wrong.contains(one.getKey()))
-        .anyMatch(
-            one ->
-                wrong.stream()
-                    .anyMatch(
-                        name ->
-                            uses(module, one.getValue(), name)
-                                && !uses(module, one.getKey(), name)));
-  }
-
-  private static boolean isInModuleOfTwins(ModuleTree module, String name) {
-    Definition definition = module.definitions().get(name);
-    return definition != null && definition.body().place().module().endsWith("Twins");
-  }
-
-  private static boolean uses(ModuleTree module, String user, String name) {
-    Definition definition = module.definitions().get(user);
-    return definition != null
-        && TermSyntax.mentions(
-            definition.body(),
-            part -> part instanceof Term.Call call && call.definition().name().equals(name));
-  }
-
-  private static Map<String, String> overrides(SpecFiles files, Map<String, String> mistake) {
-    Map<String, String> overrides = new TreeMap<>(files.protocol().substitutions());
-    overrides.putAll(mistake);
-    return overrides;
-  }
-
-  private Proof proofOfTwin(SpecFiles files, Model twin, Map<String, String> mistake)
+  /** Returns the protocol's proof, with replacements that a model's module defines. */
+  private Proof proofWith(SpecFiles files, String modelModule, Map<String, String> mistake)
       throws Exception {
     String proof = files.protocol().proofModule();
-    // The twin's own module may define names that the proof defines too, such as HistorySpec.
-    ModuleTree model = ModuleTrees.parse(twin.module(), List.of(files.directory()), Map.of());
+    // The model's own module may define names that the proof defines too, such as HistorySpec.
+    ModuleTree model = ModuleTrees.parse(modelModule, List.of(files.directory()), Map.of());
     String extended =
         mistake.values().stream()
             .map(name -> Objects.requireNonNull(model.definitions().get(name)))
@@ -299,14 +209,26 @@ final class WrongSpecsTest {
               plan.reached().getOrDefault(model.name(), Set.of()).contains(mutant.mutation())
                   ? violatedProperty(source, model.total().orElseThrow()).filter(proved::contains)
                   : Optional.empty();
-          if (broken.isPresent()) {
-            System.out.printf("%s violates %s in %s%n", mutant.id(), broken.get(), model.name());
-            statuses.put(mutant.id(), attempt(wrong::parse, order));
-            if (Configuration.of(source).names(Configuration.INVARIANT).contains(broken.get())) {
-              inferred.put(
-                  mutant.id(),
-                  inference(files).outcome(source, right.overrides(), List.of(broken.get())));
-            }
+          if (broken.isEmpty()) {
+            continue;
+          }
+          System.out.printf("%s violates %s in %s%n", mutant.id(), broken.get(), model.name());
+          ProofStatus status = attempt(wrong::parse, order);
+          Optional<String> outcome = inferInvariant(files, source, Map.of(), broken.get());
+          boolean isProved =
+              status == ProofStatus.PROVED || outcome.equals(Optional.of(Verdict.HOLDS.name()));
+          Map<String, String> variant = isProved ? variant(files, source) : Map.of();
+          // A mutation may harm only a variant of the protocol. Then that variant must not be
+          // proved, and the search for a violation of the plain protocol goes on.
+          boolean mayBeHarmless = !variant.isEmpty();
+          if (mayBeHarmless) {
+            status = attempt(() -> proofWith(files, source.module(), variant), order);
+            outcome = inferInvariant(files, source, variant, broken.get());
+          }
+          String name = mayBeHarmless ? mutant.id() + " in " + model.name() : mutant.id();
+          statuses.put(name, status);
+          outcome.ifPresent(verdict -> inferred.put(name, verdict));
+          if (!mayBeHarmless) {
             break;
           }
         }
@@ -321,24 +243,13 @@ final class WrongSpecsTest {
     assertThat(inferred).doesNotContainValue(Verdict.HOLDS.name());
   }
 
-  /**
-   * Checks a mutant with the limits of {@code lockstep mutants}. A whole {@code MutationRun} would
-   * also check each property by itself, which takes most of its time.
-   */
-  private static Optional<String> violatedProperty(SpecSource mutant, long originalStates)
-      throws SpecException, InterruptedException {
-    ModelChecker.Options limits =
-        ModelChecker.Options.deterministic()
-            .withFingerprintBytes(1 << 25)
-            .withBudget(SEARCH_BUDGET)
-            .withMaxStates(Math.max(100_000, 20 * originalStates));
-    try {
-      return TrustedReduction.check(mutant, limits).property();
-    } catch (SpecException cannotEvaluate) {
-      // A mutant may cause an evaluation error, but one that does not load must fail the test.
-      Spec.load(mutant).close();
-      return Optional.empty();
-    }
+  /** Returns the outcome of inference, unless the broken property is not an invariant. */
+  private Optional<String> inferInvariant(
+      SpecFiles files, SpecSource model, Map<String, String> variant, String broken)
+      throws IOException, SpecException {
+    return Configuration.of(model).names(Configuration.INVARIANT).contains(broken)
+        ? Optional.of(inference(files).outcome(model, overrides(files, variant), List.of(broken)))
+        : Optional.empty();
   }
 
   private WrongSpecInference inference(SpecFiles files) {
@@ -351,61 +262,6 @@ final class WrongSpecsTest {
     List<SpecMutant> mutants = new ArrayList<>(plan.mutants());
     Collections.shuffle(mutants, new Random(seed));
     return mutants;
-  }
-
-  /**
-   * Returns models that check only the proved properties, because another property could be
-   * violated first.
-   */
-  private static List<MutationModel> modelsThatCheck(
-      Set<String> proved, SpecFiles files, boolean free) throws Exception {
-    List<MutationModel> models = new ArrayList<>();
-    for (Model model : files.protocol().models()) {
-      if (model.kind() == Model.Kind.HOLDS
-          && model.time() == Model.Time.CI
-          && model.name().startsWith("free") == free
-          && isOfSpec(files, model)) {
-        SpecSource source = files.model(model);
-        Configuration config = Configuration.of(source);
-        ModuleTree module = ModuleTrees.parse(source.module(), source.directories(), Map.of());
-        List<String> invariants =
-            config.names(Configuration.INVARIANT).stream()
-                .filter(proved::contains)
-                .filter(name -> !isBounded(name, module, config))
-                .toList();
-        List<String> properties =
-            config.names(Configuration.PROPERTY).stream().filter(proved::contains).toList();
-        if (!invariants.isEmpty() || !properties.isEmpty()) {
-          String text =
-              withoutFairness(config, module)
-                  .checking(invariants, properties, /* deadlock= */ false)
-                  .text();
-          models.add(
-              new MutationModel(
-                  model.name(),
-                  new SpecSource(source.module(), source.directories(), source.configName(), text),
-                  model.total()));
-        }
-      }
-    }
-    models.sort(Comparator.comparingLong(model -> model.total().orElseThrow()));
-    return models;
-  }
-
-  /** The prover ignores fairness, and extending a violating run to a fair one can take long. */
-  private static Configuration withoutFairness(Configuration config, ModuleTree module) {
-    return module.definitions().containsKey("Fairness")
-        ? config.withConstants(Map.of("Fairness", TlaValue.of(true)))
-        : config;
-  }
-
-  /**
-   * Returns whether a model replaces an infinite set in the type invariant. A mutant may exceed
-   * that bound, although it satisfies the invariant as it is written and proved.
-   */
-  private static boolean isBounded(String invariant, ModuleTree module, Configuration config) {
-    return invariant.equals("TypeOK")
-        && config.replacements().keySet().stream().anyMatch(name -> uses(module, invariant, name));
   }
 
   static Stream<Arguments> faultsOfRaft() {
@@ -444,19 +300,6 @@ final class WrongSpecsTest {
 
       assertThat(attempt(ProofSource.of(files)::parse, order)).isEqualTo(ProofStatus.OPEN);
     }
-  }
-
-  private static boolean isOfSpec(SpecFiles files, Model model) throws IOException {
-    return ExtendedModules.of(model.module(), List.of(files.directory()))
-        .containsKey(provedModule(files));
-  }
-
-  /**
-   * Returns the module that a protocol's proof is about. The proof of raft-wire is about the more
-   * abstract module that its spec refines.
-   */
-  private static String provedModule(SpecFiles files) {
-    return files.protocol().name().equals("raft-wire") ? "RaftPromises" : files.protocol().spec();
   }
 
   private static Set<String> proved(SpecFiles files) {
