@@ -252,8 +252,13 @@ final class Inference {
       reportViolation(found.get(), small.specChanges());
       return true;
     }
+    report.note(
+        small
+            .unconfirmedViolationNote()
+            .orElse(
+                "The configured model violates a goal, but Lockstep could not confirm that run for"
+                    + " the module as written. Use lockstep check to see the run."));
     // The prover ignores fairness, so a run that may be unfair also rules out a proof.
-    small.unconfirmedViolationNote().ifPresent(report::note);
     return small.unconfirmedViolationNote().isPresent();
   }
 

@@ -232,7 +232,9 @@ final class InferenceRunTest {
         inferWithConfig(body, "INIT Init NEXT Next CONSTANT N = 150 Init <- Start");
 
     assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(result.notes()).noneMatch(note -> note.contains("is false"));
+    assertThat(result.notes())
+        .anyMatch(note -> note.contains("could not confirm that run"))
+        .noneMatch(note -> note.contains("is false"));
   }
 
   @Test
