@@ -5,13 +5,13 @@ import dev.lockstep.mutation.MutationReport.Fate;
 import dev.lockstep.mutation.MutationReport.PropertyKills;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Violation;
-import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.sessions.TrustedReduction;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -334,7 +334,7 @@ public final class MutationRun {
               try {
                 return TrustedReduction.check(source, limits);
               } catch (SpecException e) {
-                requireLoadable(mutant, source);
+                requireParsable(mutant, source);
                 throw e;
               }
             });
@@ -347,12 +347,12 @@ public final class MutationRun {
   }
 
   /**
-   * Checks that a mutant can be loaded. A valid mutant may cause an evaluation error, but one that
-   * does not even load indicates a bug in Lockstep.
+   * Checks that a mutant can be parsed, because a failure indicates a bug in Lockstep. A valid
+   * mutant may cause an evaluation error, even while its constants and assumptions are loaded.
    */
-  private static void requireLoadable(SpecMutant mutant, SpecSource source) {
+  private static void requireParsable(SpecMutant mutant, SpecSource source) {
     try {
-      Spec.load(source).close();
+      var unused = ModuleTrees.parse(source.module(), source.directories(), Map.of());
     } catch (SpecException e) {
       throw new IllegalStateException(
           "mutant " + mutant.id() + " is not a valid spec: " + e.getMessage(), e);

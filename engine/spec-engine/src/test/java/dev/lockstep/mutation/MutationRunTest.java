@@ -103,6 +103,30 @@ class MutationRunTest {
         .isEqualTo(report.results().size());
   }
 
+  @Test
+  void a_mutant_whose_constant_cannot_be_evaluated_does_not_end_the_run() throws Exception {
+    TestSpecs.writeModule(
+        directory,
+        "Least",
+        """
+        EXTENDS Naturals
+        CONSTANT First
+        VARIABLE n
+        Min(S) == CHOOSE i \\in S : \\A j \\in S : i <= j
+        One == Min({1, 2})
+        Init == n = First
+        Next == n' = Min({n, 2})
+        Small == n < 2
+        """);
+    String config = "INIT Init NEXT Next CONSTANT First <- One INVARIANT Small";
+    SpecSource source = new SpecSource("Least", List.of(directory), "Least.cfg", config);
+
+    MutationReport report =
+        run(List.of(new MutationModel("least", source, OptionalLong.empty())), List.of());
+
+    assertThat(result(report, "Min-comparison-1").detail()).contains("CHOOSE");
+  }
+
   @Tag("ci")
   @Test
   void an_unreachable_probe_and_changed_state_counts_are_detected() throws Exception {
