@@ -64,8 +64,8 @@ final class FairContinuation {
   /** Returns the note for a violating run for which {@link #canExtendFairly} is false. */
   static String unconfirmedNote(ProofCounterexample run) {
     return ("A run that violates %s was found, but Lockstep could not confirm that it extends to a"
-                + " behaviour that satisfies the liveness conditions of the specification. To see"
-                + " the run, leave them out.")
+            + " behaviour that satisfies the liveness conditions of the specification. To see"
+            + " the run, leave them out.")
         .formatted(run.claim());
   }
 

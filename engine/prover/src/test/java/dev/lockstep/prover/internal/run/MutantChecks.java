@@ -12,17 +12,25 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.internal.sessions.TrustedReduction;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.value.TlaValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Model checks the mutants of a spec for the properties that its proof claims. */
 final class MutantChecks {
@@ -75,7 +83,7 @@ final class MutantChecks {
    * Checks a mutant with the limits of {@code lockstep mutants}. A whole {@code MutationRun} would
    * also check each property by itself, which takes most of its time.
    */
-  static Optional<String> violatedProperty(SpecSource mutant, long originalStates)
+  static Optional<ModelChecker.Result> check(SpecSource mutant, long originalStates)
       throws SpecException, InterruptedException {
     ModelChecker.Options limits =
         ModelChecker.Options.deterministic()
@@ -83,12 +91,72 @@ final class MutantChecks {
             .withBudget(SEARCH_BUDGET)
             .withMaxStates(Math.max(100_000, 20 * originalStates));
     try {
-      return TrustedReduction.check(mutant, limits).property();
+      return Optional.of(TrustedReduction.check(mutant, limits));
     } catch (SpecException cannotEvaluate) {
-      // A mutant may cause an evaluation error, but one that does not load must fail the test.
-      Spec.load(mutant).close();
+      // A mutant may cause an evaluation error, but one that cannot be parsed must fail the test.
+      var unused = ModuleTrees.parse(mutant.module(), mutant.directories(), Map.of());
       return Optional.empty();
     }
+  }
+
+  /** Returns whether a violating run breaks a premise of every theorem that claims its property. */
+  static boolean isOutsidePremises(
+      ModelChecker.Result run, SpecSource mutant, SpecFiles files, Path folder)
+      throws IOException, SpecException {
+    List<List<String>> premises =
+        CatalogProofs.CATALOG.proof(files.protocol()).orElseThrow().theorems().stream()
+            .filter(theorem -> theorem.properties().contains(run.property().orElseThrow()))
+            .map(theorem -> theorem.premises())
+            .toList();
+    if (premises.contains(List.<String>of())) {
+      return false;
+    }
+    Files.writeString(
+        folder.resolve("Premises.tla"),
+        "---- MODULE Premises ----\nEXTENDS %s, %s\n====\n"
+            .formatted(mutant.module(), files.protocol().proofModule()));
+    Set<String> broken = new HashSet<>();
+    try (Spec spec =
+        Spec.load(
+            new SpecSource(
+                "Premises", mutant.directories(), mutant.configName(), mutant.config()))) {
+      List<SpecState> states = run.trace().stream().map(step -> stateOf(spec, step)).toList();
+      // Any premise other than an action property counts as satisfied, so it excuses no proof.
+      for (String premise :
+          premises.stream().flatMap(List::stream).filter(spec::isActionProperty).toList()) {
+        for (int i = 1; i < states.size(); i++) {
+          if (!spec.holds(premise, states.get(i - 1), states.get(i))) {
+            broken.add(premise);
+          }
+        }
+      }
+    }
+    return premises.stream().noneMatch(names -> Collections.disjoint(names, broken));
+  }
+
+  /** Completes a state of a model with dummy values for the proof's history variables. */
+  private static SpecState stateOf(Spec spec, ModelChecker.TraceStep step) {
+    Map<String, TlaValue> values = new HashMap<>(step.state());
+    spec.variables().forEach(name -> values.putIfAbsent(name, TlaValue.of(false)));
+    return spec.state(values);
+  }
+
+  /** Returns a model that checks all properties of the given one but one. */
+  static MutationModel without(String property, MutationModel model) throws SpecException {
+    SpecSource source = model.source();
+    Configuration config = Configuration.of(source);
+    Predicate<String> isKept = Predicate.not(property::equals);
+    String text =
+        config
+            .checking(
+                config.names(Configuration.INVARIANT).stream().filter(isKept).toList(),
+                config.names(Configuration.PROPERTY).stream().filter(isKept).toList(),
+                /* deadlock= */ false)
+            .text();
+    return new MutationModel(
+        model.name(),
+        new SpecSource(source.module(), source.directories(), source.configName(), text),
+        model.total());
   }
 
   /** The prover ignores fairness, and extending a violating run to a fair one can take long. */

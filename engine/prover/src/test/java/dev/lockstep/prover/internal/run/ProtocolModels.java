@@ -1,6 +1,5 @@
 package dev.lockstep.prover.internal.run;
 
-
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.prover.internal.translation.TermSyntax;

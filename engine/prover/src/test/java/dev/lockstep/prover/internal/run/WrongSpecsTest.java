@@ -1,7 +1,6 @@
 package dev.lockstep.prover.internal.run;
 
 import static dev.lockstep.prover.internal.run.MutantChecks.modelsThatCheck;
-import static dev.lockstep.prover.internal.run.MutantChecks.violatedProperty;
 import static dev.lockstep.prover.internal.run.ProtocolModels.mistake;
 import static dev.lockstep.prover.internal.run.ProtocolModels.models;
 import static dev.lockstep.prover.internal.run.ProtocolModels.overrides;
@@ -24,6 +23,7 @@ import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
+import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecSource;
@@ -33,8 +33,10 @@ import dev.lockstep.tlc.internal.term.ModuleTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -203,17 +205,27 @@ final class WrongSpecsTest {
           new ProofSource(MutatedModule.in(folder, right.spec()), right.overrides());
       for (SpecMutant mutant : shuffled(plan)) {
         MutatedModule.of(mutant).write(folder);
-        for (MutationModel model : models) {
+        Deque<MutationModel> unchecked = new ArrayDeque<>(models);
+        while (!unchecked.isEmpty()) {
+          MutationModel model = unchecked.remove();
           SpecSource source = MutatedModule.in(folder, model.source());
-          Optional<String> broken =
+          Optional<ModelChecker.Result> run =
               plan.reached().getOrDefault(model.name(), Set.of()).contains(mutant.mutation())
-                  ? violatedProperty(source, model.total().orElseThrow()).filter(proved::contains)
+                  ? MutantChecks.check(source, model.total().orElseThrow())
                   : Optional.empty();
+          Optional<String> broken =
+              run.flatMap(ModelChecker.Result::property).filter(proved::contains);
           if (broken.isEmpty()) {
             continue;
           }
           System.out.printf("%s violates %s in %s%n", mutant.id(), broken.get(), model.name());
           ProofStatus status = attempt(wrong::parse, order);
+          if (status == ProofStatus.PROVED
+              && MutantChecks.isOutsidePremises(run.orElseThrow(), source, files, folder)) {
+            System.out.println("That run breaks a premise of the theorem.");
+            unchecked.addFirst(MutantChecks.without(broken.get(), model));
+            continue;
+          }
           Optional<String> outcome = inferInvariant(files, source, Map.of(), broken.get());
           boolean isProved =
               status == ProofStatus.PROVED || outcome.equals(Optional.of(Verdict.HOLDS.name()));
