@@ -219,6 +219,31 @@ class SpecMutationsTest {
   }
 
   @Test
+  void a_mutated_crash_uses_only_names_that_are_valid_in_the_action() throws Exception {
+    String body =
+        """
+        EXTENDS Naturals
+        VARIABLES up, role, late
+        Crash(s) == up' = [up EXCEPT ![s] = FALSE] /\\ UNCHANGED <<role, late>>
+        DefinedLater == 0
+        Init ==
+          /\\ up = [s \\in 1..2 |-> TRUE]
+          /\\ role = [s \\in 1..2 |-> [s |-> 1..s, t |-> "s"].s]
+          /\\ late = [s \\in 1..2 |-> DefinedLater]
+        Next == \\E s \\in 1..2 : Crash(s)
+        """;
+    SpecSource source = TestSpecs.sourceOf(directory, "Names", body, "INIT Init NEXT Next");
+
+    List<SpecMutant> lost =
+        mutants(source).stream().filter(one -> one.id().contains("lose-persisted")).toList();
+
+    assertThat(lost).hasSize(1);
+    assertThat(lost.getFirst().mutation().after())
+        .contains("[s_copy \\in 1..2 |-> [s |-> 1..s_copy, t |-> \"s\"].s][s]");
+    load(lost.getFirst(), source).close();
+  }
+
+  @Test
   void properties_and_init_are_not_mutated() throws Exception {
     assertThat(mutants(quorum()))
         .extracting(mutant -> mutant.mutation().definition())

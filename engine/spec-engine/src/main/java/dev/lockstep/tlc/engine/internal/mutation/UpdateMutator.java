@@ -19,15 +19,18 @@ import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.st.Location;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
+import util.UniqueString;
 
 /**
  * Analyses how formulas assign variables: which variables an action updates, which variables it
@@ -238,7 +241,7 @@ final class UpdateMutator {
       return lost;
     }
     for (String variable : variables) {
-      reset(variable, process)
+      reset(variable, process, unchanged.getLocation())
           .ifPresent(
               reset -> {
                 Set<String> rest = new TreeSet<>(variables);
@@ -251,12 +254,19 @@ final class UpdateMutator {
     return lost;
   }
 
-  private Optional<String> reset(String variable, Optional<CrashedProcess> process) {
+  private Optional<String> reset(
+      String variable, Optional<CrashedProcess> process, Location place) {
     ExprOrOpArgNode first = initial.get(variable);
     if (first == null || SourcePositions.singleLineText(first).isEmpty()) {
       return Optional.empty();
     }
-    String value = SourceText.of(first);
+    CopiedExpression copy = new CopiedExpression(first);
+    ModuleNode module =
+        tool.getSpecProcessor().getModuleTbl().getModuleNode(UniqueString.of(place.source()));
+    if (module == null || !copy.isInScopeAt(place, module)) {
+      return Optional.empty();
+    }
+    String value = copy.text();
     boolean isFunction =
         first instanceof OpApplNode function
             && (TlcNodes.opcode(function) == ToolGlobals.OPCODE_fc
@@ -300,7 +310,7 @@ final class UpdateMutator {
         bound.add(symbol.getName().toString());
       }
     }
-    return mentions(body, bound) ? text + "[" + process + "]" : SourceText.of(body);
+    return mentions(body, bound) ? text + "[" + process + "]" : new CopiedExpression(body).text();
   }
 
   private static boolean mentions(SemanticNode node, Set<String> names) {
