@@ -1,15 +1,20 @@
 package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * A thread pool with the large stacks that deeply nested formulas need. Tasks start in the order of
  * their submission.
+ *
+ * <p>A spec cannot write files on these threads. The prover evaluates it with constants and states
+ * of its own choice, and the output must not replace that of the user's model checks.
  */
 public final class ProverThreadPool implements AutoCloseable {
   private static final long STACK_BYTES = 512L << 20;
@@ -17,10 +22,12 @@ public final class ProverThreadPool implements AutoCloseable {
   private final ExecutorService threads;
 
   public ProverThreadPool(int count) {
+    ThreadFactory factory =
+        Thread.ofPlatform().daemon().name("lockstep-prover").stackSize(STACK_BYTES).factory();
+    // A thread inherits the settings under which it is created.
+    CheckSettings settings = CheckSettings.current().with(CheckSettings.Flag.SKIP_FILE_WRITES);
     threads =
-        Executors.newFixedThreadPool(
-            count,
-            Thread.ofPlatform().daemon().name("lockstep-prover").stackSize(STACK_BYTES).factory());
+        Executors.newFixedThreadPool(count, task -> settings.during(() -> factory.newThread(task)));
   }
 
   <T> Future<T> start(Callable<T> task) {

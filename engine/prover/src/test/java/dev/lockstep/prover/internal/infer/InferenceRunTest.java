@@ -11,6 +11,7 @@ import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.value.TlaValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -222,6 +223,25 @@ final class InferenceRunTest {
 
     assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.VIOLATED);
     assertThat(result.violation().orElseThrow().states()).hasSize(1 + 120 + 7);
+  }
+
+  @Test
+  void the_models_that_the_prover_evaluates_write_no_files() throws Exception {
+    Path output = Files.writeString(folder.resolve("output.json"), "[150]");
+    String writers =
+        """
+        INSTANCE Json
+        Constants == JsonSerialize(%1$s, <<N, N>>)
+        Logged == x + y = 1 => JsonSerialize(%1$s, <<x, y>>)
+        """
+            .formatted(TlaValue.of(output.toString()));
+
+    InferenceResult result =
+        inferWithConfig(
+            COUNTERS + writers, "INIT Init NEXT Next CONSTANT N = 150 CONSTRAINT Logged");
+
+    assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.VIOLATED);
+    assertThat(output).hasContent("[150]");
   }
 
   @Test
