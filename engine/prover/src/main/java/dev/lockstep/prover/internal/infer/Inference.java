@@ -215,18 +215,11 @@ final class Inference {
     Optional<List<State>> run = states.violation(goals);
     if (run.isPresent()) {
       Map<String, TlaValue> constants = run.get().getFirst().instance().constants();
-      SpecChanges changes = small.specChanges();
-      Optional<ProofCounterexample> found =
-          small.confirm(constants, run.get().stream().map(spec::values).toList());
-      if (found.isPresent()) {
-        reportViolation(found.get(), changes);
-      } else {
-        String unconfirmed =
-            ("A goal seems false or undefined in a run with the constants %s, but TLC does not"
-                 + " confirm a violation. An ASSUME may be missing; lockstep check may say more.")
-                .formatted(constants);
-        report.note(small.unconfirmedViolationNote().orElse(unconfirmed));
-      }
+      String unconfirmed =
+          ("A goal seems false or undefined in a run with the constants %s, but TLC does not"
+                  + " confirm a violation. An ASSUME may be missing; lockstep check may say more.")
+              .formatted(constants);
+      confirmAndReport(constants, run.get().stream().map(spec::values).toList(), unconfirmed);
     }
     return run.isPresent();
   }
@@ -246,20 +239,24 @@ final class Inference {
     if (run.isEmpty()) {
       return false;
     }
-    Optional<ProofCounterexample> found =
-        small.confirm(small.configured().orElse(Map.of()), run.get());
-    if (found.isPresent()) {
-      reportViolation(found.get(), small.specChanges());
-      return true;
-    }
-    report.note(
-        small
-            .unconfirmedViolationNote()
-            .orElse(
-                "The configured model violates a goal, but Lockstep could not confirm that run for"
-                    + " the module as written. Use lockstep check to see the run."));
+    String unconfirmed =
+        "The configured model violates a goal, but Lockstep could not confirm that run for"
+            + " the module as written. Use lockstep check to see the run.";
     // The prover ignores fairness, so a run that may be unfair also rules out a proof.
-    return small.unconfirmedViolationNote().isPresent();
+    return confirmAndReport(small.configured().orElse(Map.of()), run.get(), unconfirmed)
+        || small.unconfirmedViolationNote().isPresent();
+  }
+
+  /** Reports a run if TLC confirms it, and otherwise a note. Returns whether it is confirmed. */
+  private boolean confirmAndReport(
+      Map<String, TlaValue> constants, List<Map<String, TlaValue>> run, String defaultNote)
+      throws InterruptedException {
+    SpecChanges changes = small.specChanges();
+    Optional<ProofCounterexample> found = small.confirm(constants, run);
+    found.ifPresentOrElse(
+        confirmed -> reportViolation(confirmed, changes),
+        () -> report.note(small.unconfirmedViolationNote().orElse(defaultNote)));
+    return found.isPresent();
   }
 
   private void reportViolation(ProofCounterexample run, SpecChanges changes) {

@@ -62,9 +62,7 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
   }
 
   private static boolean isVariableOutside(Term term, Term spec) {
-    return term instanceof Term.Variable variable
-        && !TermSyntax.mentions(
-            spec, part -> part instanceof Term.Variable own && own.name().equals(variable.name()));
+    return term instanceof Term.Variable variable && !TermSyntax.mentions(spec, variable.name());
   }
 
   /**
