@@ -27,7 +27,11 @@ final class ProveCommandTest {
   }
 
   @Test
-  void an_inductive_invariant_is_proved_and_its_obligations_are_written() {
+  void an_inductive_invariant_is_proved_and_its_obligations_are_written() throws IOException {
+    Path scripts = Files.createDirectory(folder.resolve("LockServerProof"));
+    Path outdated = Files.createFile(scripts.resolve("0001-1-open.smt2"));
+    Path notes = Files.createFile(scripts.resolve("0001-notes-open.smt2"));
+
     CommandRun run =
         CommandRun.of(
             "prove",
@@ -40,7 +44,9 @@ final class ProveCommandTest {
     run.assertSucceeded()
         .contains("LockServerProof  proved", "TypeOK, Mutex, OneGrant, FreeIsUnused")
         .contains("Spec of the module LockServer", "assumes: Client is a set", "(complete)");
-    assertThat(folder.resolve("LockServerProof")).isDirectoryContaining("glob:**-proved.smt2");
+    assertThat(scripts).isDirectoryContaining("glob:**-proved.smt2");
+    assertThat(outdated).doesNotExist();
+    assertThat(notes).exists();
   }
 
   @Test

@@ -7,16 +7,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Writes the scripts of obligations to SMT-LIB files. */
 public final class ScriptFiles {
+  private static final Pattern NAME = Pattern.compile("\\d{4,}-\\d+-(?:proved|open)\\.smt2");
+
   private ScriptFiles() {}
 
   /** Writes the scripts into a directory, after deleting the scripts of an earlier call. */
   public static void write(List<ObligationOutcome> outcomes, Path directory) throws IOException {
     Files.createDirectories(directory);
     try (DirectoryStream<Path> earlier =
-        Files.newDirectoryStream(directory, "[0-9]*-{proved,open}.smt2")) {
+        Files.newDirectoryStream(
+            directory, file -> NAME.matcher(String.valueOf(file.getFileName())).matches())) {
       for (Path file : earlier) {
         Files.delete(file);
       }
