@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the generation of mutants on a spec that is just large enough for every mutation operator
@@ -218,28 +220,40 @@ class SpecMutationsTest {
         .containsExactly("UNCHANGED done /\\ log' = [log EXCEPT ![w] = {}]");
   }
 
-  @Test
-  void a_mutated_crash_uses_only_names_that_are_valid_in_the_action() throws Exception {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          [s |-> 1..s, t |-> "s"].s; [s_copy \\in 1..2 |-> [s |-> 1..s_copy, t |-> "s"].s][s]
+          {[r EXCEPT !.s = s] : r \\in [s : {s}]}; !.s = s_copy] : r_copy \\in [s : {s_copy}]}][s]
+          s>0/\\s<2; s_copy>0/\\s_copy<2][s]
+          SelectSeq(<<1>>, LAMBDA q : q = s); LAMBDA q_copy : q_copy = s_copy)][s]
+          """)
+  void a_mutated_crash_uses_only_names_that_are_valid_in_the_action(String value, String copy)
+      throws Exception {
     String body =
         """
-        EXTENDS Naturals
-        VARIABLES up, role, late
-        Crash(s) == up' = [up EXCEPT ![s] = FALSE] /\\ UNCHANGED <<role, late>>
+        EXTENDS Naturals, Sequences
+        VARIABLES up, role, late, filtered
+        Crash(s) == up' = [up EXCEPT ![s] = FALSE] /\\ UNCHANGED <<role, late, filtered>>
         DefinedLater == 0
+        IsLate(n) == n > 1
         Init ==
           /\\ up = [s \\in 1..2 |-> TRUE]
-          /\\ role = [s \\in 1..2 |-> [s |-> 1..s, t |-> "s"].s]
+          /\\ role = [s \\in 1..2 |-> %s]
+          /\\ filtered = [s \\in 1..2 |-> SelectSeq(<<1>>, IsLate)]
           /\\ late = [s \\in 1..2 |-> DefinedLater]
         Next == \\E s \\in 1..2 : Crash(s)
-        """;
+        """
+            .formatted(value);
     SpecSource source = TestSpecs.sourceOf(directory, "Names", body, "INIT Init NEXT Next");
 
     List<SpecMutant> lost =
         mutants(source).stream().filter(one -> one.id().contains("lose-persisted")).toList();
 
     assertThat(lost).hasSize(1);
-    assertThat(lost.getFirst().mutation().after())
-        .contains("[s_copy \\in 1..2 |-> [s |-> 1..s_copy, t |-> \"s\"].s][s]");
+    assertThat(lost.getFirst().mutation().after()).contains(copy);
     load(lost.getFirst(), source).close();
   }
 

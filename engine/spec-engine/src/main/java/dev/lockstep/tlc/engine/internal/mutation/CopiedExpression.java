@@ -5,11 +5,11 @@ import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
@@ -17,12 +17,6 @@ import tla2sany.st.Location;
 
 /** An expression whose text a mutation copies into another definition. */
 final class CopiedExpression {
-
-  private static final String STRING = "\"(?:[^\"\\\\]|\\\\.)*\"";
-  private static final String FIELD = "(?<!\\.)\\. ?\\w+|[\\[,] ?\\w+ ?(?:\\|->|:(?!>))";
-
-  /** Matches a name. The other alternatives consume the words that are not names. */
-  private static final Pattern WORD = Pattern.compile(STRING + "|" + FIELD + "|\\\\?\\w+");
 
   private final SemanticNode expression;
   private final Set<String> bound = new HashSet<>();
@@ -39,6 +33,13 @@ final class CopiedExpression {
       if (application.getBdedQuantSymbolLists() != null) {
         Arrays.stream(application.getBdedQuantSymbolLists()).forEach(this::bind);
       }
+    } else if (node instanceof OpArgNode argument) {
+      if (argument.getOp() instanceof OpDefNode lambda && lambda.getName().equals("LAMBDA")) {
+        bind(lambda.getParams());
+        collectNames(lambda.getBody());
+      } else {
+        used.add(argument.getOp());
+      }
     } else if (node instanceof LetInNode let) {
       for (OpDefNode local : let.getLets()) {
         bind(local);
@@ -51,6 +52,10 @@ final class CopiedExpression {
 
   private void bind(SymbolNode... symbols) {
     Arrays.stream(symbols).forEach(symbol -> bound.add(symbol.getName().toString()));
+  }
+
+  boolean uses(SymbolNode symbol) {
+    return used.contains(symbol);
   }
 
   /** Returns whether all free names of the expression are declared before a place in a module. */
@@ -66,10 +71,7 @@ final class CopiedExpression {
 
   /** Returns the text with new bound names, because TLA+ does not let a name hide another. */
   String text() {
-    return WORD.matcher(SourceText.of(expression))
-        .replaceAll(
-            word ->
-                Matcher.quoteReplacement(
-                    bound.contains(word.group()) ? word.group() + "_copy" : word.group()));
+    return SourceText.renamed(
+        expression, bound.stream().collect(Collectors.toMap(name -> name, name -> name + "_copy")));
   }
 }

@@ -4,6 +4,7 @@ import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,7 +16,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelConstants;
@@ -303,22 +303,12 @@ final class UpdateMutator {
    * names, this is just the body.
    */
   private static String initialValueAt(OpApplNode function, String text, String process) {
-    ExprOrOpArgNode body = function.getArgs()[0];
-    Set<String> bound = new HashSet<>();
-    for (FormalParamNode[] symbols : function.getBdedQuantSymbolLists()) {
-      for (FormalParamNode symbol : symbols) {
-        bound.add(symbol.getName().toString());
-      }
-    }
-    return mentions(body, bound) ? text + "[" + process + "]" : new CopiedExpression(body).text();
-  }
-
-  private static boolean mentions(SemanticNode node, Set<String> names) {
-    if (node instanceof OpApplNode application
-        && names.contains(application.getOperator().getName().toString())) {
-      return true;
-    }
-    return TlcNodes.children(node).stream().anyMatch(child -> mentions(child, names));
+    CopiedExpression body = new CopiedExpression(function.getArgs()[0]);
+    return Arrays.stream(function.getBdedQuantSymbolLists())
+            .flatMap(Arrays::stream)
+            .anyMatch(body::uses)
+        ? text + "[" + process + "]"
+        : body.text();
   }
 
   /** Returns the process whose entry in a variable a formula changes. */

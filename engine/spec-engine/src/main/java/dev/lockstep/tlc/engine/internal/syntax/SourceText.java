@@ -1,5 +1,8 @@
 package dev.lockstep.tlc.engine.internal.syntax;
 
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import tla2sany.semantic.AtNode;
 import tla2sany.semantic.SemanticNode;
@@ -15,6 +18,14 @@ public final class SourceText {
    * is not source text.
    */
   private static final String NONTERMINAL_PREFIX = "N_";
+
+  /** The kinds of syntax nodes that contain the name of a record's field. */
+  private static final Set<Integer> FIELD_PARENTS =
+      Set.of(
+          SyntaxTreeConstants.N_FieldVal,
+          SyntaxTreeConstants.N_FieldSet,
+          SyntaxTreeConstants.N_RecordComponent,
+          SyntaxTreeConstants.N_ExceptComponent);
 
   private final StringBuilder text = new StringBuilder();
   private int line;
@@ -36,6 +47,31 @@ public final class SourceText {
     SourceText source = new SourceText();
     forEachToken(tree, source::append);
     return source.text.toString();
+  }
+
+  /** Returns the text of a node with some identifiers replaced. Record fields keep their names. */
+  public static String renamed(SemanticNode node, Map<String, String> newNames) {
+    Set<Location> fields = new HashSet<>();
+    collectFields(node.getTreeNode(), fields);
+    SourceText source = new SourceText();
+    forEachToken(
+        node.getTreeNode(),
+        (token, location) ->
+            source.append(
+                fields.contains(location) ? token : newNames.getOrDefault(token, token),
+                location,
+                isSymbolInWords(token, location)));
+    return source.text.toString();
+  }
+
+  private static void collectFields(TreeNode tree, Set<Location> fields) {
+    for (TreeNode child : tree.heirs()) {
+      // An identifier in an expression is never a direct child, because a nonterminal wraps it.
+      if (FIELD_PARENTS.contains(tree.getKind()) && child.getKind() < SyntaxTreeConstants.NULL_ID) {
+        fields.add(child.getLocation());
+      }
+      collectFields(child, fields);
+    }
   }
 
   /** Passes each token below a node, with its location, to a callback, in source order. */
@@ -61,7 +97,10 @@ public final class SourceText {
   }
 
   private void append(String token, Location location) {
-    boolean word = isSymbolInWords(token, location);
+    append(token, location, isSymbolInWords(token, location));
+  }
+
+  private void append(String token, Location location, boolean word) {
     boolean apart = location.beginLine() != line || location.beginColumn() > column + 1;
     if (!text.isEmpty() && (apart || word || afterWord)) {
       text.append(' ');
