@@ -11,6 +11,7 @@ import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.sessions.TrustedReduction;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.FileOverlay;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -299,23 +300,22 @@ public final class MutationRun {
       if (!plan.reaches(probe, mutant)) {
         continue;
       }
-      if (verdict(mutant, probe, MutatedModule.in(directory, probe.source())) == Verdict.HOLDS) {
+      if (tryCheck(mutant, probe, MutatedModule.in(directory, probe.source()))
+          .filter(found -> found.verdict() == Verdict.HOLDS)
+          .isPresent()) {
         lost.add(probe.name());
       }
     }
     return lost;
   }
 
-  /**
-   * Returns the verdict on a mutant in a model. An evaluation error shows nothing about the
-   * property, so it counts as inconclusive.
-   */
-  private Verdict verdict(SpecMutant mutant, MutationModel model, SpecSource source)
-      throws InterruptedException {
+  /** Checks a mutant in a model. The result is empty if the mutant cannot be evaluated. */
+  private Optional<ModelChecker.Result> tryCheck(
+      SpecMutant mutant, MutationModel model, SpecSource source) throws InterruptedException {
     try {
-      return check(mutant, model, source).verdict();
+      return Optional.of(check(mutant, model, source));
     } catch (SpecException e) {
-      return Verdict.INCONCLUSIVE;
+      return Optional.empty();
     }
   }
 
@@ -327,17 +327,15 @@ public final class MutationRun {
             .withBudget(options.time())
             .withMaxStates(stateBudget(model));
     // The user's files must not receive the output of a spec that is wrong on purpose.
-    return CheckSettings.current()
-        .with(CheckSettings.Flag.SKIP_FILE_WRITES)
-        .<ModelChecker.Result, SpecException, InterruptedException>during(
-            () -> {
-              try {
-                return TrustedReduction.check(source, limits);
-              } catch (SpecException e) {
-                requireParsable(mutant, source);
-                throw e;
-              }
-            });
+    try (FileOverlay files = new FileOverlay()) {
+      return CheckSettings.current()
+          .withOverlay(files)
+          .<ModelChecker.Result, SpecException, InterruptedException>during(
+              () -> TrustedReduction.check(source, limits));
+    } catch (SpecException e) {
+      requireParsable(mutant, source);
+      throw e;
+    }
   }
 
   private long stateBudget(MutationModel model) {
@@ -439,13 +437,32 @@ public final class MutationRun {
         continue;
       }
       SpecSource only = config.checkingOnly(property);
-      Verdict found = verdict(mutant, model, MutatedModule.in(scratch.resolve(mutant.id()), only));
+      Verdict found =
+          tryCheck(mutant, model, MutatedModule.in(scratch.resolve(mutant.id()), only))
+              .map(MutationRun::verdictOfProperty)
+              .orElse(Verdict.INCONCLUSIVE);
       if (found == Verdict.VIOLATED) {
         return found;
       }
       verdict = Verdict.worstOf(List.of(verdict, found));
     }
     return verdict;
+  }
+
+  /**
+   * Returns what a check says about the only property of its configuration. A mutant with a false
+   * assumption has no behaviour that could violate the property. A failed assertion ends the search
+   * early, and so leaves the property undecided.
+   */
+  private static Verdict verdictOfProperty(ModelChecker.Result found) {
+    if (found.verdict() != Verdict.VIOLATED) {
+      return found.verdict();
+    }
+    return switch (found.violation().orElseThrow().kind()) {
+      case ASSUMPTION -> Verdict.HOLDS;
+      case ASSERTION -> Verdict.INCONCLUSIVE;
+      default -> Verdict.VIOLATED;
+    };
   }
 
   // Running tasks in parallel.

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the outcomes of mutation testing on a spec with only a few states. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -101,6 +103,35 @@ class MutationRunTest {
     assertThat(report.idle()).extracting(PropertyKills::name).containsExactly("Trivial");
     assertThat(Arrays.stream(Fate.values()).mapToLong(report::count).sum())
         .isEqualTo(report.results().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Inc(0) = 1, TRUE, 0", "TRUE, Inc(0) = 1, 2"})
+  void a_false_assumption_or_assertion_is_no_kill_of_a_property(
+      String assumed, String asserted, int undecided) throws Exception {
+    String body =
+        """
+        EXTENDS Naturals, TLC
+        VARIABLE n
+        Inc(k) == k + 1
+        ASSUME %s
+        Init == n = 0
+        Next == n' = Inc(0) /\\ Assert(%s, "wrong")
+        Trivial == n = n
+        """
+            .formatted(assumed, asserted);
+    SpecSource source =
+        TestSpecs.sourceOf(directory, "Steps", body, "INIT Init NEXT Next INVARIANT Trivial");
+    List<MutationModel> models = List.of(new MutationModel("steps", source, OptionalLong.empty()));
+    MutationPlan plan =
+        MutationPlan.of(
+            models,
+            mutation -> mutation.definition().equals("Inc") && mutation.before().equals("1"));
+
+    MutationReport report = run(models, List.of(), plan, false);
+
+    assertThat(report.count(Fate.KILLED)).isEqualTo(2);
+    assertThat(report.idle()).contains(new PropertyKills("Trivial", 0, List.of(), undecided));
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.FileOverlay;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -218,12 +219,21 @@ class ExtensionModulesTest {
   }
 
   @Test
-  void the_settings_of_a_mutant_keep_a_spec_from_writing_files() throws Exception {
-    SpecSource source = assuming("JsonSerialize(File(\"out\"), <<1>>)");
-    CheckSettings skipping = CheckSettings.DEFAULT.with(CheckSettings.Flag.SKIP_FILE_WRITES);
+  void a_spec_reads_back_what_it_writes_to_an_overlay() throws Exception {
+    Path table = Files.writeString(directory.resolve("table"), "1\n");
+    SpecSource source =
+        assuming(
+            """
+            JsonSerialize(File("new/out"), <<1>>) /\\ JsonDeserialize(File("new/out")) = <<1>>
+            /\\ CSVWrite("%s", <<2>>, File("table")) /\\ CSVRecords(File("table")) = 2
+            """);
 
-    assertThat(skipping.during(() -> TestSpecs.check(source).verdict())).isEqualTo(Verdict.HOLDS);
-    assertThat(directory.resolve("out")).doesNotExist();
+    try (FileOverlay files = new FileOverlay()) {
+      CheckSettings settings = CheckSettings.DEFAULT.withOverlay(files);
+      assertThat(settings.during(() -> TestSpecs.check(source).verdict())).isEqualTo(Verdict.HOLDS);
+    }
+    assertThat(directory.resolve("new")).doesNotExist();
+    assertThat(table).hasContent("1\n");
   }
 
   @Test

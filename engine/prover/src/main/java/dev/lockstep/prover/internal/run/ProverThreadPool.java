@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.FileOverlay;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -13,19 +14,20 @@ import java.util.concurrent.ThreadFactory;
  * A thread pool with the large stacks that deeply nested formulas need. Tasks start in the order of
  * their submission.
  *
- * <p>A spec cannot write files on these threads. The prover evaluates it with constants and states
- * of its own choice, and the output must not replace that of the user's model checks.
+ * <p>On these threads, a spec writes only to temporary copies of its files. The prover evaluates it
+ * with constants and states of its own choice, and that output must not replace the user's.
  */
 public final class ProverThreadPool implements AutoCloseable {
   private static final long STACK_BYTES = 512L << 20;
 
   private final ExecutorService threads;
+  private final FileOverlay files = new FileOverlay();
 
   public ProverThreadPool(int count) {
     ThreadFactory factory =
         Thread.ofPlatform().daemon().name("lockstep-prover").stackSize(STACK_BYTES).factory();
     // A thread inherits the settings under which it is created.
-    CheckSettings settings = CheckSettings.current().with(CheckSettings.Flag.SKIP_FILE_WRITES);
+    CheckSettings settings = CheckSettings.current().withOverlay(files);
     threads =
         Executors.newFixedThreadPool(count, task -> settings.during(() -> factory.newThread(task)));
   }
@@ -57,5 +59,6 @@ public final class ProverThreadPool implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+    files.close();
   }
 }

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
  *     listener, a check looks for one only if it has {@link Flag#USE_SYMMETRY}
  * @param cleanup receives the task that deletes the checkpoint of a check with a verdict, so that
  *     the caller can report the verdict first. By default, the task runs immediately
+ * @param overlay receives the files that the spec writes, if they must not replace the user's
  */
 public record CheckSettings(
     Set<Flag> flags,
@@ -35,7 +36,8 @@ public record CheckSettings(
     CheckListener listener,
     OptionalInt maxSetSize,
     Optional<Consumer<SymmetryReport>> symmetryListener,
-    Executor cleanup) {
+    Executor cleanup,
+    Optional<FileOverlay> overlay) {
 
   /** The settings of a check that was started through the Java API. */
   public static final CheckSettings DEFAULT =
@@ -88,8 +90,6 @@ public record CheckSettings(
     NESTED_INVARIANTS,
     /** Allow the operators of {@code IOUtils} that start programs. */
     RUN_PROGRAMS,
-    /** Let the operators that write files succeed without writing. */
-    SKIP_FILE_WRITES,
     /**
      * Fail if a class in the user's index of Java operators needs another TLC. Otherwise, the TLA+
      * definitions are used with a warning.
@@ -128,7 +128,16 @@ public record CheckSettings(
       Optional<GraphDump> dump,
       CheckListener listener,
       OptionalInt maxSetSize) {
-    this(flags, seed, postconditions, dump, listener, maxSetSize, Optional.empty(), Runnable::run);
+    this(
+        flags,
+        seed,
+        postconditions,
+        dump,
+        listener,
+        maxSetSize,
+        Optional.empty(),
+        Runnable::run,
+        Optional.empty());
   }
 
   /** Creates settings with TLC's default limit on the size of sets. */
@@ -157,19 +166,49 @@ public record CheckSettings(
     Set<Flag> more = EnumSet.of(flag);
     more.addAll(flags);
     return new CheckSettings(
-        more, seed, postconditions, dump, listener, maxSetSize, symmetryListener, cleanup);
+        more, seed, postconditions, dump, listener, maxSetSize, symmetryListener, cleanup, overlay);
   }
 
   /** Returns these settings with a listener for symmetries. */
   public CheckSettings withSymmetryListener(Consumer<SymmetryReport> receiver) {
     return new CheckSettings(
-        flags, seed, postconditions, dump, listener, maxSetSize, Optional.of(receiver), cleanup);
+        flags,
+        seed,
+        postconditions,
+        dump,
+        listener,
+        maxSetSize,
+        Optional.of(receiver),
+        cleanup,
+        overlay);
   }
 
   /** Returns these settings with another {@link #cleanup}. */
   public CheckSettings withCleanup(Executor executor) {
     return new CheckSettings(
-        flags, seed, postconditions, dump, listener, maxSetSize, symmetryListener, executor);
+        flags,
+        seed,
+        postconditions,
+        dump,
+        listener,
+        maxSetSize,
+        symmetryListener,
+        executor,
+        overlay);
+  }
+
+  /** Returns these settings with an {@link #overlay}. */
+  public CheckSettings withOverlay(FileOverlay files) {
+    return new CheckSettings(
+        flags,
+        seed,
+        postconditions,
+        dump,
+        listener,
+        maxSetSize,
+        symmetryListener,
+        cleanup,
+        Optional.of(files));
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.operators;
 import dev.lockstep.tlc.internal.SourceEncoding;
 import dev.lockstep.tlc.internal.UserProcess;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.FileOverlay;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -11,6 +12,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.util.Optional;
 import tlc2.tool.EvalException;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Value;
@@ -26,6 +28,12 @@ final class DataFiles {
     } catch (InvalidPathException e) {
       throw OperandValues.expected("the name of a file", file);
     }
+  }
+
+  /** Returns the path from which a file is read, which may be that of a temporary copy. */
+  static Path source(Value file) {
+    Path path = path(file);
+    return CheckSettings.current().overlay().map(files -> files.resolve(path)).orElse(path);
   }
 
   static byte[] read(Path file) {
@@ -53,14 +61,31 @@ final class DataFiles {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  /** Writes a file. Workers take turns, so that their lines are not mixed. */
-  static synchronized void write(Path file, byte[] content, OpenOption... options)
-      throws IOException {
-    if (CheckSettings.current().has(CheckSettings.Flag.SKIP_FILE_WRITES)) {
+  /** Creates the folder of a file, unless the spec writes only to temporary copies. */
+  static void createFolderOf(Path file) {
+    Path folder = file.getParent();
+    if (folder == null
+        || Files.isDirectory(folder)
+        || CheckSettings.current().overlay().isPresent()) {
       return;
     }
     try {
-      Files.write(file, content, options);
+      Files.createDirectories(folder);
+    } catch (IOException e) {
+      throw failure("write", file, e);
+    }
+  }
+
+  /** Writes a file. Workers take turns, so that their lines are not mixed. */
+  static synchronized void write(Path file, byte[] content, OpenOption... options)
+      throws IOException {
+    Optional<FileOverlay> overlay = CheckSettings.current().overlay();
+    try {
+      if (overlay.isPresent()) {
+        overlay.get().write(file, content, options);
+      } else {
+        Files.write(file, content, options);
+      }
     } finally {
       JsonFileCache.clear();
     }

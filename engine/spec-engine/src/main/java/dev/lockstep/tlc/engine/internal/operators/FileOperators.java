@@ -42,7 +42,7 @@ public final class FileOperators {
   @Impure
   @TLAPlusOperator(identifier = "javaReadValue", module = MODULE, warn = false)
   public static Value readValue(Value file, Value isCompressed) {
-    return SerializedValues.read(DataFiles.path(file), OperandValues.truth(isCompressed));
+    return SerializedValues.read(DataFiles.source(file), OperandValues.truth(isCompressed));
   }
 
   /** Writes a text file. For the format "TXT", a failure is a result and not an error. */
@@ -86,7 +86,7 @@ public final class FileOperators {
     requireText(OperandValues.string(OperandValues.field(options, "format")), "\"TXT\"");
     try {
       return ProgramOperators.result(
-          0, Files.readString(DataFiles.path(file), charset(options)), "");
+          0, Files.readString(DataFiles.source(file), charset(options)), "");
     } catch (EvalException e) {
       return failed("Deserialize error invalid parameters: " + e.getMessage());
     } catch (IOException | IllegalArgumentException e) {
@@ -175,7 +175,7 @@ public final class FileOperators {
   }
 
   private static Stream<String> lines(Value file) {
-    Path path = DataFiles.path(file);
+    Path path = DataFiles.source(file);
     return Files.exists(path) ? DataFiles.readText(path).lines() : Stream.empty();
   }
 }

@@ -1,8 +1,6 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import tlc2.output.EC;
 import tlc2.overrides.TLAPlusOperator;
@@ -54,13 +52,13 @@ public final class JsonOperators {
   @Impure
   @TLAPlusOperator(identifier = "javaReadJson", module = MODULE, warn = false)
   public static Value readJson(Value file) {
-    return JsonFileCache.read(DataFiles.path(file), /* hasLines= */ false);
+    return JsonFileCache.read(DataFiles.source(file), /* hasLines= */ false);
   }
 
   @Impure
   @TLAPlusOperator(identifier = "javaReadJsonLines", module = MODULE, warn = false)
   public static Value readJsonLines(Value file) {
-    return JsonFileCache.read(DataFiles.path(file), /* hasLines= */ true);
+    return JsonFileCache.read(DataFiles.source(file), /* hasLines= */ true);
   }
 
   @Impure(isAlwaysTrue = true)
@@ -96,14 +94,7 @@ public final class JsonOperators {
   }
 
   private static Value write(Path file, String text) {
-    Path directory = file.getParent();
-    try {
-      if (directory != null && !Files.isDirectory(directory)) {
-        Files.createDirectories(directory);
-      }
-    } catch (IOException e) {
-      throw DataFiles.failure("write", file, e);
-    }
+    DataFiles.createFolderOf(file);
     return DataFiles.writeOrFail(file, text.getBytes(StandardCharsets.UTF_8));
   }
 }
