@@ -228,6 +228,8 @@ class SpecMutationsTest {
           [s |-> 1..s, t |-> "s"].s; [s_copy \\in 1..2 |-> [s |-> 1..s_copy, t |-> "s"].s][s]
           {[r EXCEPT !.s = s] : r \\in [s : {s}]}; !.s = s_copy] : r_copy \\in [s : {s_copy}]}][s]
           s>0/\\s<2; s_copy>0/\\s_copy<2][s]
+          LET p ++ q == p IN 1 ++ 2; LET p_copy ++ q_copy == p_copy IN 1 ++ 2
+          LET Int == I!Int IN 1 \\in Int; LET Int_copy == I!Int IN 1 \\in Int_copy
           SelectSeq(<<1>>, LAMBDA q : q = s); LAMBDA q_copy : q_copy = s_copy)][s]
           """)
   void a_mutated_crash_uses_only_names_that_are_valid_in_the_action(String value, String copy)
@@ -236,6 +238,7 @@ class SpecMutationsTest {
         """
         EXTENDS Naturals, Sequences
         VARIABLES up, role, late, filtered
+        I == INSTANCE Integers
         Crash(s) == up' = [up EXCEPT ![s] = FALSE] /\\ UNCHANGED <<role, late, filtered>>
         DefinedLater == 0
         IsLate(n) == n > 1

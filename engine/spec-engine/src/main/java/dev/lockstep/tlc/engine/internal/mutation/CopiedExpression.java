@@ -72,6 +72,9 @@ final class CopiedExpression {
   /** Returns the text with new bound names, because TLA+ does not let a name hide another. */
   String text() {
     return SourceText.renamed(
-        expression, bound.stream().collect(Collectors.toMap(name -> name, name -> name + "_copy")));
+        expression,
+        bound.stream()
+            .filter(name -> name.matches("\\w+"))
+            .collect(Collectors.toMap(name -> name, name -> name + "_copy")));
   }
 }

@@ -19,14 +19,6 @@ public final class SourceText {
    */
   private static final String NONTERMINAL_PREFIX = "N_";
 
-  /** The kinds of syntax nodes that contain the name of a record's field. */
-  private static final Set<Integer> FIELD_PARENTS =
-      Set.of(
-          SyntaxTreeConstants.N_FieldVal,
-          SyntaxTreeConstants.N_FieldSet,
-          SyntaxTreeConstants.N_RecordComponent,
-          SyntaxTreeConstants.N_ExceptComponent);
-
   private final StringBuilder text = new StringBuilder();
   private int line;
   private int column;
@@ -49,28 +41,42 @@ public final class SourceText {
     return source.text.toString();
   }
 
-  /** Returns the text of a node with some identifiers replaced. Record fields keep their names. */
+  /**
+   * Returns the text of a node with some identifiers replaced. The fields of records and the
+   * members of instances keep their names.
+   */
   public static String renamed(SemanticNode node, Map<String, String> newNames) {
-    Set<Location> fields = new HashSet<>();
-    collectFields(node.getTreeNode(), fields);
+    Set<Location> members = new HashSet<>();
+    collectMembers(node.getTreeNode(), members);
     SourceText source = new SourceText();
     forEachToken(
         node.getTreeNode(),
         (token, location) ->
             source.append(
-                fields.contains(location) ? token : newNames.getOrDefault(token, token),
+                members.contains(location) ? token : newNames.getOrDefault(token, token),
                 location,
                 isSymbolInWords(token, location)));
     return source.text.toString();
   }
 
-  private static void collectFields(TreeNode tree, Set<Location> fields) {
+  private static void collectMembers(TreeNode tree, Set<Location> members) {
+    boolean selectsMember =
+        switch (tree.getKind()) {
+          case SyntaxTreeConstants.N_FieldVal,
+              SyntaxTreeConstants.N_FieldSet,
+              SyntaxTreeConstants.N_RecordComponent,
+              SyntaxTreeConstants.N_ExceptComponent ->
+              true;
+          // The first child is a prefix such as I!, which may be empty.
+          case SyntaxTreeConstants.N_GeneralId -> tree.heirs()[0].heirs().length > 0;
+          default -> false;
+        };
     for (TreeNode child : tree.heirs()) {
-      // An identifier in an expression is never a direct child, because a nonterminal wraps it.
-      if (FIELD_PARENTS.contains(tree.getKind()) && child.getKind() < SyntaxTreeConstants.NULL_ID) {
-        fields.add(child.getLocation());
+      // The other identifiers are not direct children, because a nonterminal wraps each of them.
+      if (selectsMember && child.getKind() < SyntaxTreeConstants.NULL_ID) {
+        members.add(child.getLocation());
       }
-      collectFields(child, fields);
+      collectMembers(child, members);
     }
   }
 
