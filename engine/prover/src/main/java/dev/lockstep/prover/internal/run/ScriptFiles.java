@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Writes the scripts of obligations to SMT-LIB files. */
 public final class ScriptFiles {
-  private static final Pattern NAME = Pattern.compile("\\d{4,}-\\d+-(?:proved|open)\\.smt2");
+  private static final Pattern NAME = Pattern.compile("\\d{4,}-[1-9]\\d*-(?:proved|open)\\.smt2");
 
   private ScriptFiles() {}
 
