@@ -34,12 +34,20 @@ record MutationConfig(SpecSource source, Configuration configuration) {
   SpecSource checkingOnly(String property) {
     boolean invariant = configuration.names(Configuration.INVARIANT).contains(property);
     boolean deadlock = property.equals(DEADLOCK);
-    Configuration single =
+    return with(
         configuration.checking(
             invariant ? List.of(property) : List.of(),
             invariant || deadlock ? List.of() : List.of(property),
-            deadlock);
+            deadlock));
+  }
+
+  /** Returns a version of the model that checks no property. */
+  SpecSource checkingNothing() {
+    return with(configuration.checking(List.of(), List.of(), /* deadlock= */ false));
+  }
+
+  private SpecSource with(Configuration changed) {
     return new SpecSource(
-        source.module(), source.directories(), source.configName(), single.text());
+        source.module(), source.directories(), source.configName(), changed.text());
   }
 }

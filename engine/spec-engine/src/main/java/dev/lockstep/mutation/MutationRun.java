@@ -9,6 +9,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.sessions.TrustedReduction;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.FileOverlay;
@@ -210,8 +211,18 @@ public final class MutationRun {
 
   private ModelChecker.Result checkOriginal(SpecSource source)
       throws SpecException, InterruptedException {
-    return ModelChecker.check(
-        source, ModelChecker.Options.deterministic().withFingerprintBytes(FINGERPRINT_BYTES));
+    ModelChecker.Options limits =
+        ModelChecker.Options.deterministic().withFingerprintBytes(FINGERPRINT_BYTES);
+    return onCopiesOfFiles(() -> ModelChecker.check(source, limits));
+  }
+
+  /** Runs a check whose output changes neither the user's files nor the input of later checks. */
+  private static ModelChecker.Result onCopiesOfFiles(
+      TimeLimit.Work<ModelChecker.Result, SpecException, InterruptedException> check)
+      throws SpecException, InterruptedException {
+    try (FileOverlay files = new FileOverlay()) {
+      return CheckSettings.current().withOverlay(files).during(check);
+    }
   }
 
   // Checking one mutant.
@@ -326,12 +337,8 @@ public final class MutationRun {
             .withFingerprintBytes(FINGERPRINT_BYTES)
             .withBudget(options.time())
             .withMaxStates(stateBudget(model));
-    // The user's files must not receive the output of a spec that is wrong on purpose.
-    try (FileOverlay files = new FileOverlay()) {
-      return CheckSettings.current()
-          .withOverlay(files)
-          .<ModelChecker.Result, SpecException, InterruptedException>during(
-              () -> TrustedReduction.check(source, limits));
+    try {
+      return onCopiesOfFiles(() -> TrustedReduction.check(source, limits));
     } catch (SpecException e) {
       requireParsable(mutant, source);
       throw e;
@@ -436,11 +443,7 @@ public final class MutationRun {
       if (!plan.reaches(model, mutant) || !config.checkedProperties().contains(property)) {
         continue;
       }
-      SpecSource only = config.checkingOnly(property);
-      Verdict found =
-          tryCheck(mutant, model, MutatedModule.in(scratch.resolve(mutant.id()), only))
-              .map(MutationRun::verdictOfProperty)
-              .orElse(Verdict.INCONCLUSIVE);
+      Verdict found = checkAlone(property, mutant, model, config);
       if (found == Verdict.VIOLATED) {
         return found;
       }
@@ -449,18 +452,27 @@ public final class MutationRun {
     return verdict;
   }
 
-  /**
-   * Returns what a check says about the only property of its configuration. A mutant with a false
-   * assumption has no behaviour that could violate the property. A failed assertion ends the search
-   * early, and so leaves the property undecided.
-   */
-  private static Verdict verdictOfProperty(ModelChecker.Result found) {
-    if (found.verdict() != Verdict.VIOLATED) {
-      return found.verdict();
+  private Verdict checkAlone(
+      String property, SpecMutant mutant, MutationModel model, MutationConfig config)
+      throws InterruptedException {
+    Path directory = scratch.resolve(mutant.id());
+    Optional<ModelChecker.Result> found =
+        tryCheck(mutant, model, MutatedModule.in(directory, config.checkingOnly(property)));
+    Verdict verdict = found.map(ModelChecker.Result::verdict).orElse(Verdict.INCONCLUSIVE);
+    if (verdict != Verdict.VIOLATED) {
+      return verdict;
     }
-    return switch (found.violation().orElseThrow().kind()) {
+    Violation violation = found.flatMap(ModelChecker.Result::violation).orElseThrow();
+    return switch (violation.kind()) {
+      // The mutant has no behaviour that could violate the property.
       case ASSUMPTION -> Verdict.HOLDS;
-      case ASSERTION -> Verdict.INCONCLUSIVE;
+      // An assertion that also fails without the property has only ended the search early.
+      case ASSERTION ->
+          tryCheck(mutant, model, MutatedModule.in(directory, config.checkingNothing()))
+                  .flatMap(ModelChecker.Result::violation)
+                  .equals(Optional.of(violation))
+              ? Verdict.INCONCLUSIVE
+              : Verdict.VIOLATED;
       default -> Verdict.VIOLATED;
     };
   }

@@ -7,7 +7,9 @@ import dev.lockstep.mutation.MutationReport.Fate;
 import dev.lockstep.mutation.MutationReport.PropertyKills;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TestSpecs;
+import dev.lockstep.value.TlaValue;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -132,6 +134,49 @@ class MutationRunTest {
 
     assertThat(report.count(Fate.KILLED)).isEqualTo(2);
     assertThat(report.idle()).contains(new PropertyKills("Trivial", 0, List.of(), undecided));
+  }
+
+  @Test
+  void an_assertion_inside_a_property_kills_for_that_property() throws Exception {
+    MutationReport report = runOnCycle("TRUE", "Assert(n < 3, \"too large\")");
+
+    assertThat(report.idle()).extracting(PropertyKills::name).containsExactly("deadlock");
+  }
+
+  @Test
+  void each_check_begins_with_the_same_files() throws Exception {
+    Path table = directory.resolve("table");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), directory).resolve("table");
+
+    MutationReport report =
+        runOnCycle(
+            "CSVWrite(\"step\", <<>>, %s)".formatted(TlaValue.of(table.toString())),
+            "n = 0 \\/ CSVRecords(%s) \\in 1..4".formatted(TlaValue.of(link.toString())));
+
+    assertThat(report.count(Fate.KILLED)).isZero();
+    assertThat(report.count(Fate.SURVIVED)).isPositive();
+    assertThat(table).doesNotExist();
+  }
+
+  /** Mutates the numbers in a counter modulo 3. */
+  private MutationReport runOnCycle(String guard, String invariant) throws Exception {
+    String body =
+        """
+        EXTENDS Naturals, TLC, CSV
+        VARIABLE n
+        Init == n = 0
+        Next == %s /\\ n' = (n + 1) %% 3
+        Inv == %s
+        """
+            .formatted(guard, invariant);
+    SpecSource source =
+        TestSpecs.sourceOf(directory, "Cycle", body, "INIT Init NEXT Next INVARIANT Inv");
+    List<MutationModel> models = List.of(new MutationModel("cycle", source, OptionalLong.empty()));
+    return run(
+        models,
+        List.of(),
+        MutationPlan.of(models, mutation -> mutation.before().matches("\\d")),
+        false);
   }
 
   @Test

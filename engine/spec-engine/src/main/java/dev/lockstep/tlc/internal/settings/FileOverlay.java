@@ -41,11 +41,22 @@ public final class FileOverlay implements AutoCloseable {
       }
       copies.put(key(file), copy);
     }
+    if (options.length == 0) {
+      // Some file systems wait for the disk when a file is truncated and written again.
+      Files.deleteIfExists(copy);
+    }
     Files.write(copy, content, options);
   }
 
+  /** Returns the path without symbolic links, even if its last parts do not exist. */
   private static Path key(Path file) {
-    return file.toAbsolutePath().normalize();
+    Path absolute = file.toAbsolutePath();
+    try {
+      return absolute.toRealPath();
+    } catch (IOException missing) {
+      Path parent = absolute.getParent();
+      return parent == null ? absolute : key(parent).resolve(absolute.getFileName()).normalize();
+    }
   }
 
   /** Deletes the copies. A thread that still evaluates the spec can no longer write. */
