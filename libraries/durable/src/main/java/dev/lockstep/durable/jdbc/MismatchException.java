@@ -5,6 +5,8 @@ package dev.lockstep.durable.jdbc;
  * not deterministic. This exception is also used if a worker cannot read the input or the result of
  * a step. In that case, the cause of the exception is a {@link ValueException}. The execution is
  * halted until a worker has the right program. No data of the execution is lost.
+ *
+ * <p>An execution is also halted with this exception if the database has lost the row of a step.
  */
 public final class MismatchException extends DurableException {
 
@@ -43,6 +45,22 @@ public final class MismatchException extends DurableException {
         unreadable);
     this.execution = execution;
     this.step = step;
+  }
+
+  private MismatchException(String execution, int step, String message) {
+    super(message);
+    this.execution = execution;
+    this.step = step;
+  }
+
+  static MismatchException ofMissingStep(String execution, int step) {
+    return new MismatchException(
+        execution,
+        step,
+        ("execution \"%s\", step %d is missing from the table durable_step, although later steps"
+             + " are there. The execution is halted. Fork it at this step to run the steps from"
+             + " here on again, or cancel it")
+            .formatted(execution, step));
   }
 
   /** Returns the id of the execution. */

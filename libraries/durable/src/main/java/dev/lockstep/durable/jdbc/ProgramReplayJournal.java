@@ -134,7 +134,10 @@ final class ProgramReplayJournal {
     String recorded = run.steps().get(i - 1).name();
     if (!recorded.equals(asked.text())) {
       MismatchException problem =
-          new MismatchException(row.id(), i, StepName.parse(recorded).toString(), asked.toString());
+          recorded.equals(StepName.MISSING.text())
+              ? MismatchException.ofMissingStep(row.id(), i)
+              : new MismatchException(
+                  row.id(), i, StepName.parse(recorded).toString(), asked.toString());
       fork = i;
       worker.settings().report(problem);
       sendAndHandle(

@@ -272,6 +272,32 @@ class FaultsTest extends OnEachDatabase {
   }
 
   @Test
+  void a_lost_step_halts_its_execution_instead_of_getting_the_result_of_the_next()
+      throws InterruptedException {
+    DurableProgram<String, String> program =
+        (context, input) -> {
+          StringBuilder result = new StringBuilder();
+          for (String letter : List.of("a", "b", "c")) {
+            result.append(context.run("letter", String.class, () -> letter));
+          }
+          return result + context.call("rest", LONG, String.class).await();
+        };
+    Durable old = fixture.startRunning(program);
+    old.run("e", "p", "", LONG);
+    DurableFixture.until(() -> old.status("e").taskState() == TaskState.SUSPENDED);
+    old.close();
+    fixture.execute("DELETE FROM durable_step WHERE step = 2");
+    Durable next = fixture.startRunning(program);
+    next.resolve("e", "rest", "d");
+    DurableFixture.until(() -> next.status("e").taskState() == TaskState.HALTED);
+
+    assertThat(next.status("e").problem()).contains("step 2 is missing");
+    Handle<String> fork = next.fork("e", 2, "f", LONG);
+    next.resolve("f", "rest", "d");
+    assertThat(fork.get(TIMEOUT)).isEqualTo("abcd");
+  }
+
+  @Test
   void a_process_forgets_a_mismatched_execution_when_it_has_ended() throws InterruptedException {
     Durable old =
         fixture.startRunning((context, input) -> context.call("old", LONG, String.class).await());

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -113,6 +114,10 @@ public final class BorrowedConnection implements AutoCloseable {
       limitsReads = setup.dialect() == SqlDialect.POSTGRESQL && connection.getNetworkTimeout() > 0;
     } catch (SQLFeatureNotSupportedException e) {
       // Without a network timeout, the connection is aborted when it is stuck.
+    }
+    H2File file = setup.file();
+    if (file != null) {
+      file.protect(connection);
     }
     PostgresDriver driver = setup.driver();
     if (setup.isProxied() && driver != null) {

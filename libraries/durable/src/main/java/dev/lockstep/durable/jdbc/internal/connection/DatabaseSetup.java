@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc.internal.connection;
 
 import static dev.lockstep.durable.jdbc.internal.connection.SqlDialect.queryString;
 
+import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param isProxied whether each transaction may get a different server connection
  * @param limitsWrites whether the server can time out a connection that no longer accepts data
  * @param needsCheckpoints whether a commit may be held only in memory
- * @param file the H2 file that this process can compact, or null if there is none
+ * @param file the H2 file that this process writes, or null if there is none
  * @param survivesInterrupts whether it is safe to interrupt a thread that is using the database
  * @param warnings the unsafe settings that this process cannot correct
  */
@@ -147,7 +148,10 @@ public record DatabaseSetup(
                 + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
                 + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
       }
-      H2File own = needsCheckpoints && !isRemote ? H2File.of(connection) : null;
+      H2File own =
+          file != null && !isRemote && !connection.isReadOnly()
+              ? H2File.of(connection, /* isOnDisk= */ !survives, warnings::add)
+              : null;
       return new DatabaseSetup(
           SqlDialect.H2,
           null,

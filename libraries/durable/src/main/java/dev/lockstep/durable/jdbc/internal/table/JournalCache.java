@@ -257,7 +257,9 @@ public final class JournalCache {
     }
     for (Map.Entry<Integer, ProgramStep> entry : read.entrySet()) {
       int i = entry.getKey();
-      if (i > last) {
+      if (i > steps.size() + 1) {
+        return null;
+      } else if (i > last) {
         steps.add(entry.getValue());
       } else if (!canPrecede(steps.get(i - 1), entry.getValue())) {
         return null;

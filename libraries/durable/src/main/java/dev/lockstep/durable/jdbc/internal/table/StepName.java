@@ -11,6 +11,9 @@ public record StepName(Kind kind, String name) {
   /** The last step of every program, which holds the program's result. */
   public static final StepName RETURN = new StepName(Kind.RETURN, "return");
 
+  /** A step whose row the database has lost. No program can ask for a step with an empty name. */
+  public static final StepName MISSING = new StepName(Kind.RUN, "");
+
   /** The kinds of steps. Their names are stored in the database. */
   public enum Kind {
     /** An action that the worker runs. */

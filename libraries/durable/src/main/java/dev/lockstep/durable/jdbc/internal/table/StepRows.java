@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Accesses the table {@code durable_step}, and converts between its rows and journals. */
 public record StepRows(TableAccess tables) {
@@ -26,6 +27,12 @@ public record StepRows(TableAccess tables) {
   /** The approximate size of a step's row without its value. */
   private static final int ROW_BYTES = 100;
 
+  /** Takes the place of a lost row, so that the later steps keep their numbers. */
+  private static final ProgramStep MISSING =
+      new ProgramStep(
+          StepName.MISSING.text(),
+          new Promise(PromiseState.CANCELED, TableAccess.value(null), 1, false, 1));
+
   /**
    * Loads the journal of an execution, and returns the execution with it.
    *
@@ -36,7 +43,11 @@ public record StepRows(TableAccess tables) {
     SortedSet<Integer> awaited = new TreeSet<>();
     String columns = hasValues ? COLUMNS : COLUMNS.replace("promise_value", "NULL");
     String sql = "SELECT " + columns + " FROM durable_step WHERE execution = ?";
-    List<ProgramStep> steps = List.copyOf(steps(sql, awaited, head.id()).values());
+    SortedMap<Integer, ProgramStep> rows = steps(sql, awaited, head.id());
+    List<ProgramStep> steps =
+        IntStream.rangeClosed(1, rows.isEmpty() ? 0 : rows.lastKey())
+            .mapToObj(i -> rows.getOrDefault(i, MISSING))
+            .toList();
     Execution execution = head.execution();
     return head.with(
         new Execution(execution.promise(), steps, execution.state(), execution.version(), awaited));

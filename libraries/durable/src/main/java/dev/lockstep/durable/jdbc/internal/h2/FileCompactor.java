@@ -1,4 +1,4 @@
-package dev.lockstep.durable.jdbc.internal.connection;
+package dev.lockstep.durable.jdbc.internal.h2;
 
 import dev.lockstep.durable.jdbc.internal.DurableLogger;
 import java.lang.reflect.InvocationTargetException;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * does so by calling H2's {@code MVStore} directly. An SQL statement could lower the setting only
  * permanently, so the lower value would also apply between two syncs.
  */
-final class H2File {
+final class FileCompactor {
 
   /** The number of new chunks after which the file is compacted. */
   private static final int CHUNKS_PER_COMPACTION = 128;
@@ -40,31 +40,23 @@ final class H2File {
 
   private static final int MAX_MOVED_BYTES = 2 << 20;
 
-  private final Class<?> connectionType;
+  private final H2Internals h2;
   private final AtomicLong compactedAt = new AtomicLong();
   private volatile boolean hasFailed;
 
-  private H2File(Class<?> connectionType) {
-    this.connectionType = connectionType;
+  private FileCompactor(H2Internals h2) {
+    this.h2 = h2;
   }
 
-  /**
-   * Returns the compactor for a connection to an embedded H2 file, or null if H2's store is not
-   * accessible.
-   */
-  static @Nullable H2File of(Connection connection) {
-    ClassLoader own = H2File.class.getClassLoader();
-    for (ClassLoader loader : Arrays.asList(Thread.currentThread().getContextClassLoader(), own)) {
-      try {
-        H2File file = new H2File(Class.forName("org.h2.jdbc.JdbcConnection", false, loader));
-        Method unused =
-            call(file.store(connection), "getFileStore").getClass().getMethod("dropUnusedChunks");
-        return file;
-      } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-        // This is another version of H2, or the pool hides the connection.
-      }
+  /** Returns a compactor, or null if this version of H2 cannot be told to free chunks. */
+  static @Nullable FileCompactor of(H2Internals h2, Connection connection) throws SQLException {
+    try {
+      Method unused =
+          call(h2.store(connection), "getFileStore").getClass().getMethod("dropUnusedChunks");
+      return new FileCompactor(h2);
+    } catch (ReflectiveOperationException e) {
+      return null;
     }
-    return null;
   }
 
   /**
@@ -76,7 +68,7 @@ final class H2File {
       return;
     }
     try {
-      Object store = store(connection);
+      Object store = h2.store(connection);
       long version = (Long) call(store, "getCurrentVersion");
       long last = compactedAt.get();
       if (Math.abs(version - last) >= CHUNKS_PER_COMPACTION
@@ -119,12 +111,6 @@ final class H2File {
       hasFailed = true;
       DurableLogger.error("the file of H2 is not compacted any more until it is closed", e);
     }
-  }
-
-  /** Returns H2's current {@code MVStore}, which changes whenever H2 reopens the file. */
-  private Object store(Connection connection) throws ReflectiveOperationException, SQLException {
-    Object session = call(connection.unwrap(connectionType), "getSession");
-    return call(call(call(session, "getDatabase"), "getStore"), "getMvStore");
   }
 
   private static Object call(Object target, String method) throws ReflectiveOperationException {

@@ -1,0 +1,189 @@
+package dev.lockstep.durable.jdbc.internal.h2;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Iterates over the maps of an H2 store, and keeps other threads from changing any of them until
+ * the iteration ends. Only the thread that holds the store's lock uses this class.
+ *
+ * <p>By itself, H2 reads the roots of its maps one after another while transactions run. Its file
+ * can then hold a changed row without the undo record, or half of a commit. Locking all maps
+ * prevents that. The locks are held only while H2 reads the roots, and not while it writes.
+ *
+ * <p>A snapshot also waits for the end of three situations that H2 does not handle correctly:
+ *
+ * <ul>
+ *   <li>A transaction has written an undo record, but has not locked the row yet. Recovery would
+ *       apply that record, even if another transaction has changed the row since.
+ *   <li>A transaction is rolling back. If the root of its undo log is replaced, it restores a row a
+ *       second time, although the first time has unlocked the row.
+ *   <li>A transaction is committing. H2 2.6 makes a commit visible before it marks the undo log,
+ *       and does not complete a marked commit during recovery.
+ * </ul>
+ */
+final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
+  /**
+   * The longest wait for these situations to end. A limit is necessary because a large commit or
+   * rollback itself waits for the store to write, to free memory.
+   */
+  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
+
+  private final H2Internals h2;
+  private final Object store;
+  private final Map<Integer, Map<?, ?>> mapsById;
+  private final Object transactions;
+  private final List<Map<?, ?>> locked = new ArrayList<>();
+
+  /** The maps in the order of iteration, which begins with the locked ones. */
+  private final List<Map<?, ?>> order = new ArrayList<>();
+
+  /** The transactions that an earlier snapshot has waited for in vain. */
+  private List<?> overdue = List.of();
+
+  private long startNanos;
+  private int undoLogCount;
+  private int position;
+
+  ConsistentSnapshot(
+      H2Internals h2, Object store, Map<Integer, Map<?, ?>> mapsById, Object transactions) {
+    this.h2 = h2;
+    this.store = store;
+    this.mapsById = mapsById;
+    this.transactions = transactions;
+  }
+
+  /**
+   * Begins the next snapshot by locking all open maps. The caller must iterate to the end, which
+   * unlocks them.
+   */
+  void begin() {
+    startNanos = System.nanoTime();
+    order.clear();
+    position = 0;
+    try {
+      lockAll();
+    } catch (RuntimeException | Error e) {
+      unlockAll();
+      throw e;
+    }
+  }
+
+  private void lockAll() {
+    List<Map<?, ?>> tables = new ArrayList<>();
+    List<Map<?, ?>> undoLogs = new ArrayList<>();
+    List<Map<?, ?>> closed = new ArrayList<>();
+    for (Map<?, ?> map : mapsById.values()) {
+      (h2.isClosed(map) ? closed : h2.isUndoLog(map) ? undoLogs : tables).add(map);
+    }
+    undoLogCount = undoLogs.size();
+    while (!tryLock(tables, undoLogs)) {
+      unlockAll();
+      do {
+        pause();
+      } while (mustWaitForTransaction());
+    }
+    if (!mayWait()) {
+      overdue = ending();
+    }
+    // If H2 threw during the iteration, the maps would stay locked. It reads its file only to flush
+    // a map, which is done here, and to remove a closed map, which comes after the unlocking.
+    locked.forEach(h2::flush);
+    order.addAll(locked);
+    order.addAll(closed);
+  }
+
+  /**
+   * Locks the tables before the undo logs, as a transaction does for a change. A rollback uses the
+   * opposite order, so this method gives up if there is one.
+   */
+  private boolean tryLock(List<Map<?, ?>> tables, List<Map<?, ?>> undoLogs) {
+    for (Map<?, ?> table : tables) {
+      while (h2.tryLock(table) == null) {
+        pause();
+      }
+      locked.add(table);
+    }
+    if (mustWaitForTransaction()) {
+      return false;
+    }
+    // A rollback that has waited for its undo log keeps it locked while it restores a row. If it
+    // then
+    // had to wait for the store's lock, it would deadlock with the next snapshot.
+    h2.resetUnsavedMemory(store);
+    return undoLogs.stream().allMatch(this::tryLockUndoLog);
+  }
+
+  private boolean tryLockUndoLog(Map<?, ?> undoLog) {
+    while (true) {
+      Object root = h2.tryLock(undoLog);
+      if (root == null) {
+        if (!ending().isEmpty()) {
+          return false;
+        }
+      } else if (!undoLog.isEmpty() && mustWaitForTransaction()) {
+        // A rollback may have just read this root, and be waiting for a table.
+        h2.cancelLock(undoLog, root);
+        return false;
+      } else {
+        locked.add(undoLog);
+        if (undoLog.isEmpty() || !mayWait() || h2.isLastRecordApplied(undoLog, mapsById)) {
+          return true;
+        }
+        // The transaction will find that the table is locked, and remove its record.
+        h2.unlock(locked.removeLast());
+      }
+      pause();
+    }
+  }
+
+  private boolean mustWaitForTransaction() {
+    return mayWait() && !overdue.containsAll(ending());
+  }
+
+  private List<?> ending() {
+    return h2.ending(transactions, undoLogCount);
+  }
+
+  private boolean mayWait() {
+    return System.nanoTime() - startNanos < MAX_WAIT_NANOS;
+  }
+
+  private static void pause() {
+    LockSupport.parkNanos(PAUSE_NANOS);
+  }
+
+  private void unlockAll() {
+    while (!locked.isEmpty()) {
+      h2.unlock(locked.removeLast());
+    }
+  }
+
+  @Override
+  public boolean hasNext() {
+    if (position >= locked.size()) {
+      unlockAll();
+    }
+    return position < order.size();
+  }
+
+  @Override
+  public Map<?, ?> next() {
+    if (position == order.size()) {
+      throw new NoSuchElementException();
+    }
+    return order.get(position++);
+  }
+
+  @Override
+  public void remove() {
+    mapsById.values().remove(order.get(position - 1));
+  }
+}

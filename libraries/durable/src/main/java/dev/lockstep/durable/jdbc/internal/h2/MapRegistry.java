@@ -1,0 +1,105 @@
+package dev.lockstep.durable.jdbc.internal.h2;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.AbstractCollection;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the table in which an H2 store keeps its maps, so that the store writes a {@link
+ * ConsistentSnapshot} to its file. This class is thread-safe.
+ *
+ * <p>The entries stay in the original table, which another thread may still be using. This class
+ * forwards the methods that H2 calls, and extends {@code ConcurrentHashMap} only because that is
+ * the type of H2's field.
+ */
+@SuppressWarnings("serial")
+final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
+  private final Map<Integer, Map<?, ?>> original;
+  private final Lock storeLock;
+  private final ConsistentSnapshot snapshot;
+
+  private MapRegistry(H2Internals h2, Object store, Object transactions) {
+
+    this.original = h2.maps(store);
+    this.storeLock = h2.storeLock(store);
+    this.snapshot = new ConsistentSnapshot(h2, store, original, transactions);
+  }
+
+  /** Installs a registry in the store of a connection, unless the store already has one. */
+  static void install(H2Internals h2, Connection connection)
+      throws SQLException, IllegalAccessException {
+    Object store = h2.store(connection);
+    if (isInstalled(h2, store)) {
+      return;
+    }
+    Lock storeLock = h2.storeLock(store);
+    storeLock.lock();
+    try {
+      if (!isInstalled(h2, store)) {
+        h2.replaceMaps(store, new MapRegistry(h2, store, h2.transactions(connection)));
+      }
+    } finally {
+      storeLock.unlock();
+    }
+  }
+
+  private static boolean isInstalled(H2Internals h2, Object store) {
+    // The registry may be from a copy of this library in another class loader.
+    return !h2.maps(store).getClass().equals(ConcurrentHashMap.class);
+  }
+
+  @Override
+  public Collection<Map<?, ?>> values() {
+    String caller =
+        StackWalker.getInstance()
+            .walk(frames -> frames.skip(1).findFirst().orElseThrow().getMethodName());
+    if (!caller.equals(H2Internals.SNAPSHOT_METHOD)) {
+      return original.values();
+    }
+    return new AbstractCollection<>() {
+      @Override
+      public Iterator<Map<?, ?>> iterator() {
+        snapshot.begin();
+        return snapshot;
+      }
+
+      @Override
+      public int size() {
+        return original.size();
+      }
+    };
+  }
+
+  @Override
+  public @Nullable Map<?, ?> putIfAbsent(Integer id, Map<?, ?> map) {
+    // H2 omits a map that was created during a snapshot, so nobody may use the map before the
+    // snapshot is complete.
+    storeLock.lock();
+    try {
+      return original.putIfAbsent(id, map);
+    } finally {
+      storeLock.unlock();
+    }
+  }
+
+  @Override
+  public @Nullable Map<?, ?> get(Object id) {
+    return original.get(id);
+  }
+
+  @Override
+  public @Nullable Map<?, ?> remove(Object id) {
+    return original.remove(id);
+  }
+
+  @Override
+  public void clear() {
+    original.clear();
+  }
+}

@@ -1,0 +1,173 @@
+package dev.lockstep.durable.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.RootReference;
+import org.h2.value.VersionedValue;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Copies the file of an embedded H2 database while transactions run. Each copy is what a crash at
+ * that moment would leave.
+ */
+class H2SnapshotTest {
+  private static final int COPIES = Integer.getInteger("lockstep.runs", 1) > 1 ? 300 : 30;
+  private static final int WRITERS = 6;
+  private static final int ACCOUNTS = 3;
+
+  @TempDir
+  @SuppressWarnings("NullAway.Init")
+  Path directory;
+
+  private final long seed = Long.getLong("seed", 1);
+  private final AtomicBoolean isOver = new AtomicBoolean();
+
+  @Test
+  @Tag("ci")
+  void a_crash_at_any_moment_leaves_only_whole_transactions() throws Exception {
+    try (Durable durable = Durable.on(JdbcProxies.source(() -> connect("bank"))).start();
+        // H2 has closed the file after the start, so the library must protect the reopened store.
+        Connection connection = connect("bank");
+        ExecutorService threads = Executors.newFixedThreadPool(WRITERS)) {
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+      createTables(connection);
+      MVStore store = store(connection);
+      // The writers do not wait for the file, so that they are running during each snapshot.
+      store.setAutoCommitDelay(-1);
+      List<Future<Integer>> writers = new ArrayList<>();
+      try {
+        for (int i = 0; i < WRITERS; i++) {
+          int writer = i;
+          writers.add(threads.submit(() -> deposit(writer)));
+        }
+        for (int i = 0; i < COPIES; i++) {
+          store.commit();
+          store.executeFilestoreOperation(this::copyFile);
+          try (Connection copy = connect("copy")) {
+            assertConsistent(copy);
+            DurableFixture.execute(copy, "SHUTDOWN IMMEDIATELY");
+          }
+        }
+      } finally {
+        isOver.set(true);
+      }
+      int committed = 0;
+      for (Future<Integer> writer : writers) {
+        committed += writer.get();
+      }
+      assertThat(committed).isPositive();
+      assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
+          .isEqualTo("" + committed);
+      assertConsistent(connection);
+    }
+  }
+
+  private static void createTables(Connection connection) throws SQLException {
+    DurableFixture.execute(
+        connection,
+        """
+        CREATE TABLE account (id INTEGER PRIMARY KEY, balance INTEGER);
+        INSERT INTO account SELECT X - 1, 0 FROM SYSTEM_RANGE(1, %d);
+        CREATE TABLE writer (id INTEGER PRIMARY KEY, deposits INTEGER);
+        INSERT INTO writer SELECT X - 1, 0 FROM SYSTEM_RANGE(1, %d);
+        CREATE INDEX ON writer (deposits)
+        """
+            .formatted(ACCOUNTS, WRITERS));
+    store(connection).openMap("slow", new SlowMapBuilder());
+  }
+
+  /** Builds a map that delays a snapshot after the tables, and before the writers' undo logs. */
+  private static final class SlowMapBuilder extends MVMap.Builder<Object, Object> {
+    @Override
+    protected MVMap<Object, Object> create(Map<String, Object> config) {
+      return new MVMap<>(config, getKeyType(), getValueType()) {
+        @Override
+        public RootReference<Object, Object> flushAndGetRoot() {
+          LockSupport.parkNanos(1_000_000);
+          return super.flushAndGetRoot();
+        }
+      };
+    }
+  }
+
+  /** Makes deposits, rolls back a third of them, and returns the number of committed ones. */
+  private int deposit(int writer) throws SQLException {
+    Random random = new Random(seed * WRITERS + writer);
+    int committed = 0;
+    try (Connection connection = connect("bank")) {
+      connection.setAutoCommit(false);
+      while (!isOver.get()) {
+        int account = random.nextInt(ACCOUNTS);
+        DurableFixture.execute(
+            connection, "UPDATE account SET balance = balance + 1 WHERE id = " + account);
+        DurableFixture.execute(
+            connection, "UPDATE writer SET deposits = deposits + 1 WHERE id = " + writer);
+        if (random.nextInt(3) == 0) {
+          connection.rollback();
+        } else {
+          connection.commit();
+          committed++;
+        }
+      }
+    }
+    return committed;
+  }
+
+  private void copyFile() {
+    try {
+      Files.copy(
+          directory.resolve("bank.mv.db"),
+          directory.resolve("copy.mv.db"),
+          StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void assertConsistent(Connection connection) throws SQLException {
+    MVStore store = store(connection);
+    for (String name : store.getMapNames()) {
+      if (name.startsWith("table.") || name.startsWith("index.")) {
+        assertThat(store.<Object, VersionedValue<?>>openMap(name).values())
+            .as("seed %d: the rows of %s", seed, name)
+            .allMatch(VersionedValue::isCommitted);
+      }
+    }
+    assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
+        .as("seed %d", seed)
+        .isEqualTo(DurableFixture.text(connection, "SELECT SUM(deposits) FROM writer"));
+  }
+
+  private Connection connect(String name) throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:h2:" + directory.resolve(name) + ";LOCK_TIMEOUT=60000");
+  }
+
+  private static MVStore store(Connection connection) {
+    SessionLocal session = (SessionLocal) ((JdbcConnection) connection).getSession();
+    return session.getDatabase().getStore().getMvStore();
+  }
+}
