@@ -3,14 +3,14 @@ package dev.lockstep.testing;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Selects the protocols that a build tests. The selection depends only on the build's command line.
  *
- * @param only the protocol that is given by {@code -Dlockstep.protocol}
+ * @param only the protocols that {@code -Dlockstep.protocol} lists, or none to select all
  */
-public record Selection(Level level, Optional<String> only) {
+public record Selection(Level level, List<String> only) {
 
   /**
    * The protocol that is tested at every level, because a test of all protocols also tests a tool.
@@ -21,8 +21,10 @@ public record Selection(Level level, Optional<String> only) {
   public static Selection current() {
     return new Selection(
         Level.current(),
-        Optional.ofNullable(System.getProperty("lockstep.protocol"))
-            .map(name -> Catalog.load().protocol(name).name()));
+        Stream.ofNullable(System.getProperty("lockstep.protocol"))
+            .flatMap(names -> Stream.of(names.split(",", -1)))
+            .map(name -> Catalog.load().protocol(name).name())
+            .toList());
   }
 
   /**
@@ -40,7 +42,7 @@ public record Selection(Level level, Optional<String> only) {
     return all.stream()
         .map(Protocol::name)
         .filter(name -> level.compareTo(from) >= 0 || name.equals(EXAMPLE))
-        .filter(name -> only.map(name::equals).orElse(true))
+        .filter(name -> only.isEmpty() || only.contains(name))
         .toList();
   }
 }

@@ -6,7 +6,6 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SelectionTest {
@@ -14,7 +13,7 @@ class SelectionTest {
   private static final List<Protocol> PROTOCOLS = Catalog.load().protocols();
 
   private static Selection of(Level level) {
-    return new Selection(level, Optional.empty());
+    return new Selection(level, List.of());
   }
 
   @Test
@@ -33,9 +32,15 @@ class SelectionTest {
 
   @Test
   void one_protocol_can_be_tested_alone() {
-    Selection raft = new Selection(Level.LONG, Optional.of("raft"));
+    Selection raft = new Selection(Level.LONG, List.of("raft"));
     assertThat(raft.protocols(Level.LONG)).containsExactly("raft");
     assertThat(raft.protocols(Level.QUICK, "paxos")).isEmpty();
+  }
+
+  @Test
+  void several_protocols_can_be_tested_together() {
+    assertThat(new Selection(Level.LONG, List.of("raft", "saga")).protocols(Level.LONG))
+        .containsExactlyInAnyOrder("raft", "saga");
   }
 
   @Test

@@ -31,7 +31,9 @@ public final class CatalogProofs {
 
   static Stream<String> all() {
     String only = System.getProperty("lockstep.protocol");
-    return (only == null ? CATALOG.protocols().stream() : Stream.of(CATALOG.protocol(only)))
+    return (only == null
+            ? CATALOG.protocols().stream()
+            : Stream.of(only.split(",", -1)).map(CATALOG::protocol))
         .filter(CATALOG::hasProof)
         .map(Protocol::name);
   }
