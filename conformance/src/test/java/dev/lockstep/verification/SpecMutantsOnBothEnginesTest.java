@@ -11,6 +11,7 @@ import dev.lockstep.mutation.SpecMutant;
 import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.testing.ProtocolTest.Having;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -40,6 +41,7 @@ class SpecMutantsOnBothEnginesTest {
   private static final Duration BUDGET = Duration.ofSeconds(10);
 
   private static final String UNFINISHED = "unfinished";
+  private static final String LASSO = "a lasso that violates ";
 
   @ProtocolTest(having = Having.SPEC, from = Level.LONG)
   void both_engines_give_the_same_result_for_each_mutant(String name, @TempDir Path folder)
@@ -70,16 +72,32 @@ class SpecMutantsOnBothEnginesTest {
         SpecSource source = MutatedModule.in(directory, model.source());
         String expected = outcome(source, limited, Engine.TLC);
         if (!expected.equals(UNFINISHED)) {
-          softly
-              .assertThat(outcome(source, unlimited, Engine.AUTO))
-              .as("%s %s %s", name, small.name(), mutant)
-              .isEqualTo(expected);
+          String actual = outcome(source, unlimited, Engine.AUTO);
+          String title = "%s %s %s".formatted(name, small.name(), mutant);
+          if (expected.startsWith(LASSO) && actual.startsWith(LASSO) && !actual.equals(expected)) {
+            // If several properties are violated, the one that TLC reports depends on the time of
+            // its check. So each engine must confirm the violation that the other has found.
+            softly
+                .assertThat(outcome(checkingOnly(source, actual), unlimited, Engine.TLC))
+                .as(title)
+                .isEqualTo(actual);
+            actual = outcome(checkingOnly(source, expected), unlimited, Engine.AUTO);
+          }
+          softly.assertThat(actual).as(title).isEqualTo(expected);
           compared++;
         }
       }
       softly.assertThat(compared).as("mutants that TLC finished").isGreaterThan(mutants.size() / 2);
     }
     softly.assertAll();
+  }
+
+  private static SpecSource checkingOnly(SpecSource source, String lasso) throws SpecException {
+    List<String> property = List.of(lasso.substring(LASSO.length()));
+    Configuration changed =
+        Configuration.of(source).checking(List.of(), property, /* deadlock= */ false);
+    return new SpecSource(
+        source.module(), source.directories(), source.configName(), changed.text());
   }
 
   private static String outcome(SpecSource source, Options options, Engine engine)
@@ -97,7 +115,7 @@ class SpecMutantsOnBothEnginesTest {
     String verdict = result.verdict() + " " + result.property().orElse("");
     // TLC searches for lassos at timed intervals, and may not find the shortest.
     return result.loopsBackTo().isPresent()
-        ? verdict
+        ? LASSO + result.property().orElse("")
         : "%s, %d states of %d, a trace of %d"
             .formatted(verdict, result.distinct(), result.generated(), result.trace().size());
   }
