@@ -588,6 +588,8 @@
             <systemPropertyVariables>
               <!-- Tests have no SLF4J provider. This suppresses the warning about that. -->
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+              <!-- By default, an H2 server listens on all interfaces. -->
+              <h2.bindAddress>127.0.0.1</h2.bindAddress>
               <lockstep.level>${lockstep.level}</lockstep.level>
               <lockstep.events>${lockstep.events}</lockstep.events>
               <lockstep.runs>${lockstep.runs}</lockstep.runs>

@@ -238,6 +238,8 @@ public final class DurableOrder {
    * worker}, which only this program passes, runs a worker process.
    */
   public static void main(String[] arguments) throws Exception {
+    // By default, an H2 server listens on all interfaces.
+    System.setProperty("h2.bindAddress", "127.0.0.1");
     if (arguments.length > 0 && arguments[0].equals("worker")) {
       runAsWorker(arguments[1], Path.of(arguments[2]));
       return;
