@@ -32,14 +32,15 @@ public final class FileOverlay implements AutoCloseable {
     if (directory == null) {
       directory = TemporaryDirectory.create("lockstep-output-");
     }
-    Path copy = copies.get(key(file));
+    Path key = key(file);
+    Path copy = copies.get(key);
     if (copy == null) {
       copy = directory.path().resolve(String.valueOf(copies.size()));
       // A write without options replaces the whole content.
       if (options.length > 0 && Files.isRegularFile(file)) {
         Files.copy(file, copy);
       }
-      copies.put(key(file), copy);
+      copies.put(key, copy);
     }
     if (options.length == 0) {
       // Some file systems wait for the disk when a file is truncated and written again.
