@@ -144,6 +144,7 @@ public final class Durable implements AutoCloseable {
     int open = 1;
     while (open <= steps.size()
         && steps.get(open - 1).isDone()
+        && !StepName.isMissing(steps.get(open - 1))
         && !steps.get(open - 1).name().equals(StepName.RETURN.text())) {
       open++;
     }
@@ -286,6 +287,12 @@ public final class Durable implements AutoCloseable {
               .formatted(row.id(), other, StepName.parse(steps.get(other - 1).name())));
     }
     if (!row.execution().promise().atTime(time).isSettled()) {
+      for (int i = 1; i <= steps.size(); i++) {
+        if (StepName.isMissing(steps.get(i - 1))) {
+          // The lost step may be this call. In any case, the program will not get past it.
+          throw MismatchException.ofMissingStep(row.id(), i);
+        }
+      }
       return 0;
     }
     throw new UnknownStepException(

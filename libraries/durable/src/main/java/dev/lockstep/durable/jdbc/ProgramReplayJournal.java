@@ -134,7 +134,7 @@ final class ProgramReplayJournal {
     String recorded = run.steps().get(i - 1).name();
     if (!recorded.equals(asked.text())) {
       MismatchException problem =
-          recorded.equals(StepName.MISSING.text())
+          StepName.isMissing(run.steps().get(i - 1))
               ? MismatchException.ofMissingStep(row.id(), i)
               : new MismatchException(
                   row.id(), i, StepName.parse(recorded).toString(), asked.toString());

@@ -6,6 +6,7 @@ import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.lockstep.durable.TaskState;
@@ -292,6 +293,9 @@ class FaultsTest extends OnEachDatabase {
     DurableFixture.until(() -> next.status("e").taskState() == TaskState.HALTED);
 
     assertThat(next.status("e").problem()).contains("step 2 is missing");
+    assertThatThrownBy(() -> next.resolve("e", "other", ""))
+        .hasMessageContaining("step 2 is missing");
+    assertThatThrownBy(() -> next.fork("e", 3, "f", LONG)).hasMessageContaining("steps 1 to 2");
     Handle<String> fork = next.fork("e", 2, "f", LONG);
     next.resolve("f", "rest", "d");
     assertThat(fork.get(TIMEOUT)).isEqualTo("abcd");

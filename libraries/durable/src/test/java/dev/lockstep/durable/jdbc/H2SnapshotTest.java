@@ -18,12 +18,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RootReference;
+import org.h2.tools.Server;
 import org.h2.value.VersionedValue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,23 @@ class H2SnapshotTest {
       assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
           .isEqualTo("" + committed);
       assertConsistent(connection);
+    }
+  }
+
+  @Test
+  void a_process_keeps_working_when_its_file_is_served_to_it() throws Exception {
+    // With AUTO_SERVER=TRUE, this happens if another process opens the file while it is closed.
+    AtomicReference<String> prefix = new AtomicReference<>("jdbc:h2:");
+    Server server = Server.createTcpServer("-tcpPort", "0").start();
+    try (Durable durable =
+        Durable.on(
+                JdbcProxies.source(
+                    () -> DriverManager.getConnection(prefix.get() + directory.resolve("bank"))))
+            .start()) {
+      prefix.set("jdbc:h2:tcp://localhost:" + server.getPort() + "/");
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+    } finally {
+      server.stop();
     }
   }
 

@@ -28,11 +28,14 @@ import java.util.concurrent.locks.LockSupport;
  * </ul>
  */
 final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
-  /**
-   * The longest wait for these situations to end. A limit is necessary because a large commit or
-   * rollback itself waits for the store to write, to free memory.
-   */
+  /** The longest wait for these situations to end, during which no other commit can return. */
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * The longest wait for a commit or rollback if the store must write to free memory. The thread of
+   * that transaction may then be waiting for this snapshot, or be taking it.
+   */
+  private static final long SHORT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final long PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
@@ -49,6 +52,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   private List<?> overdue = List.of();
 
   private long startNanos;
+  private long transactionWaitNanos;
   private int undoLogCount;
   private int position;
 
@@ -66,6 +70,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
    */
   void begin() {
     startNanos = System.nanoTime();
+    transactionWaitNanos = MAX_WAIT_NANOS;
     order.clear();
     position = 0;
     try {
@@ -90,7 +95,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         pause();
       } while (mustWaitForTransaction());
     }
-    if (!mayWait()) {
+    if (hasWaited(transactionWaitNanos)) {
       overdue = ending();
     }
     // If H2 threw during the iteration, the maps would stay locked. It reads its file only to flush
@@ -115,8 +120,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
       return false;
     }
     // A rollback that has waited for its undo log keeps it locked while it restores a row. If it
-    // then
-    // had to wait for the store's lock, it would deadlock with the next snapshot.
+    // then had to wait for the store's lock, it would deadlock with the next snapshot.
     h2.resetUnsavedMemory(store);
     return undoLogs.stream().allMatch(this::tryLockUndoLog);
   }
@@ -134,26 +138,31 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         return false;
       } else {
         locked.add(undoLog);
-        if (undoLog.isEmpty() || !mayWait() || h2.isLastRecordApplied(undoLog, mapsById)) {
+        if (undoLog.isEmpty()
+            || hasWaited(MAX_WAIT_NANOS)
+            || h2.isLastRecordApplied(undoLog, mapsById)) {
           return true;
         }
         // The transaction will find that the table is locked, and remove its record.
-        h2.unlock(locked.removeLast());
+        h2.cancelLock(locked.removeLast(), root);
       }
       pause();
     }
   }
 
   private boolean mustWaitForTransaction() {
-    return mayWait() && !overdue.containsAll(ending());
+    if (h2.isShortOfMemory(store)) {
+      transactionWaitNanos = SHORT_WAIT_NANOS;
+    }
+    return !hasWaited(transactionWaitNanos) && !overdue.containsAll(ending());
   }
 
   private List<?> ending() {
     return h2.ending(transactions, undoLogCount);
   }
 
-  private boolean mayWait() {
-    return System.nanoTime() - startNanos < MAX_WAIT_NANOS;
+  private boolean hasWaited(long nanos) {
+    return System.nanoTime() - startNanos >= nanos;
   }
 
   private static void pause() {

@@ -49,10 +49,9 @@ final class FileCompactor {
   }
 
   /** Returns a compactor, or null if this version of H2 cannot be told to free chunks. */
-  static @Nullable FileCompactor of(H2Internals h2, Connection connection) throws SQLException {
+  static @Nullable FileCompactor of(H2Internals h2) {
     try {
-      Method unused =
-          call(h2.store(connection), "getFileStore").getClass().getMethod("dropUnusedChunks");
+      Method unused = h2.type("mvstore.FileStore").getMethod("dropUnusedChunks");
       return new FileCompactor(h2);
     } catch (ReflectiveOperationException e) {
       return null;
@@ -68,7 +67,11 @@ final class FileCompactor {
       return;
     }
     try {
-      Object store = h2.store(connection);
+      Object database = h2.database(connection);
+      if (database == null) {
+        return;
+      }
+      Object store = h2.store(database);
       long version = (Long) call(store, "getCurrentVersion");
       long last = compactedAt.get();
       if (Math.abs(version - last) >= CHUNKS_PER_COMPACTION

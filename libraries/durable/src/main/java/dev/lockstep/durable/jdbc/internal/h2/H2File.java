@@ -29,11 +29,12 @@ public final class H2File {
     H2File file = null;
     try {
       H2Internals h2 = new H2Internals(connectionType(connection));
-      FileCompactor compactor = FileCompactor.of(h2, connection);
+      FileCompactor compactor = FileCompactor.of(h2);
       file = new H2File(h2, /* isProtected= */ false, compactor);
       if (isOnDisk) {
-        MapRegistry.install(h2, connection);
-        file = new H2File(h2, /* isProtected= */ true, compactor);
+        H2File protectedFile = new H2File(h2, /* isProtected= */ true, compactor);
+        protectedFile.protect(connection);
+        file = protectedFile;
       }
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
       if (isOnDisk) {
@@ -74,9 +75,12 @@ public final class H2File {
   public void protect(Connection connection) throws SQLException {
     if (isProtected) {
       try {
-        MapRegistry.install(h2, connection);
-      } catch (IllegalAccessException e) {
-        throw new SQLException("H2's store is no longer accessible", e);
+        Object database = h2.database(connection);
+        if (database != null) {
+          MapRegistry.install(h2, database);
+        }
+      } catch (IllegalAccessException | RuntimeException e) {
+        throw new SQLException("the H2 file cannot be protected: " + e, e);
       }
     }
   }

@@ -22,9 +22,12 @@ final class H2Internals {
   /** The method of the store that reads the roots that it is about to write to the file. */
   static final String SNAPSHOT_METHOD = "collectChangedMapRoots";
 
+  private static final Integer NO_SESSION = 0;
+
   private final Class<?> connectionType;
   private final Class<?> undoRecordType;
   private final Method getSession;
+  private final Field embeddedSession;
   private final Method getDatabase;
   private final Method getStore;
   private final Method getMvStore;
@@ -32,6 +35,7 @@ final class H2Internals {
   private final Field maps;
   private final Field storeLock;
   private final Field unsavedMemory;
+  private final Method needStore;
   private final Method getValueType;
   private final Method isClosed;
   private final Method getRoot;
@@ -40,18 +44,25 @@ final class H2Internals {
   private final Method unlockRoot;
   private final Method lastKey;
   private final Method tryLock;
+  private final Method needFlush;
   private final Field changedMap;
   private final Field changedKey;
   private final Method getOperationId;
   private final Method getTransactionId;
   private final Method getTransaction;
   private final Method getStatus;
+  private final Field ownerId;
+  private final Method getOpenTransactions;
+  private final Method commit;
+  private final Method endTransaction;
+  private final Object committedStatus;
   private final List<Object> endingStatuses;
 
   H2Internals(Class<?> connectionType) throws ReflectiveOperationException {
     this.connectionType = connectionType;
     undoRecordType = type("mvstore.tx.Record$Type");
     getSession = method("jdbc.JdbcConnection", "getSession");
+    embeddedSession = field("engine.SessionRemote", "embedded");
     getDatabase = method("engine.SessionLocal", "getDatabase");
     getStore = method("engine.Database", "getStore");
     getMvStore = method("mvstore.db.Store", "getMvStore");
@@ -61,6 +72,7 @@ final class H2Internals {
     maps = field("mvstore.MVStore", "maps");
     storeLock = field("mvstore.MVStore", "storeLock");
     unsavedMemory = field("mvstore.MVStore", "unsavedMemory");
+    needStore = method("mvstore.MVStore", "needStore");
 
     Class<?> root = type("mvstore.RootReference");
     getValueType = method("mvstore.MVMap", "getValueType");
@@ -71,6 +83,7 @@ final class H2Internals {
     unlockRoot = method("mvstore.MVMap", "unlockRoot");
     lastKey = method("mvstore.MVMap", "lastKey");
     tryLock = method("mvstore.RootReference", "tryLock", int.class);
+    needFlush = method("mvstore.RootReference", "needFlush");
 
     changedMap = field("mvstore.tx.Record", "mapId");
     changedKey = field("mvstore.tx.Record", "key");
@@ -78,29 +91,55 @@ final class H2Internals {
     getTransactionId = method("mvstore.tx.TransactionStore", "getTransactionId", long.class);
     getTransaction = method("mvstore.tx.TransactionStore", "getTransaction", int.class);
     getStatus = method("mvstore.tx.Transaction", "getStatus");
+    ownerId = field("mvstore.tx.Transaction", "ownerId");
+    Class<?> transaction = type("mvstore.tx.Transaction");
+    getOpenTransactions = method("mvstore.tx.TransactionStore", "getOpenTransactions");
+    commit = method("mvstore.tx.TransactionStore", "commit", transaction, boolean.class);
+    endTransaction =
+        method("mvstore.tx.TransactionStore", "endTransaction", transaction, boolean.class);
+    committedStatus = field("mvstore.tx.Transaction", "STATUS_COMMITTED").get(null);
     endingStatuses =
         List.of(
-            field("mvstore.tx.Transaction", "STATUS_COMMITTED").get(null),
+            committedStatus,
             field("mvstore.tx.Transaction", "STATUS_ROLLING_BACK").get(null),
             field("mvstore.tx.Transaction", "STATUS_ROLLED_BACK").get(null));
   }
 
-  /** Returns the store of a connection's database, which changes when H2 reopens the file. */
-  Object store(Connection connection) throws SQLException {
-    return call(getMvStore, storage(connection));
-  }
-
-  /** Returns the object that manages the transactions of a connection's database. */
-  Object transactions(Connection connection) throws SQLException {
-    return call(getTransactionStore, storage(connection));
-  }
-
-  private Object storage(Connection connection) throws SQLException {
-    try {
-      return call(getStore, call(getDatabase, call(getSession, connection.unwrap(connectionType))));
-    } catch (RuntimeException e) {
-      throw new SQLException("the H2 database is not open: " + e.getMessage(), e);
+  /**
+   * Returns the database of a connection, which changes when H2 reopens the file. Returns null if
+   * another process serves the file, which {@code AUTO_SERVER} allows.
+   */
+  @Nullable Object database(Connection connection) throws SQLException {
+    Object session = call(getSession, connection.unwrap(connectionType));
+    if (embeddedSession.getDeclaringClass().isInstance(session)) {
+      // A client that has taken over the file connects to its own process.
+      session = read(embeddedSession, session);
     }
+    return getDatabase.getDeclaringClass().isInstance(session) ? call(getDatabase, session) : null;
+  }
+
+  Object store(Object database) {
+    return call(getMvStore, call(getStore, database));
+  }
+
+  /** Returns the object that manages the transactions of a database. */
+  Object transactions(Object database) {
+    return call(getTransactionStore, call(getStore, database));
+  }
+
+  /** Completes the commits that a crash has interrupted, which H2 2.6 leaves half applied. */
+  void completeRecoveredCommits(Object transactions) {
+    for (Object one : (List<?>) call(getOpenTransactions, transactions)) {
+      if (read(ownerId, one).equals(NO_SESSION) && call(getStatus, one).equals(committedStatus)) {
+        Object unused = call(commit, transactions, one, true);
+        unused = call(endTransaction, transactions, one, true);
+      }
+    }
+  }
+
+  /** Returns whether a store has so many unsaved changes that further changes make it write. */
+  boolean isShortOfMemory(Object store) {
+    return (Boolean) call(needStore, store);
   }
 
   /** Returns the lock that a store holds while it writes to its file. */
@@ -150,7 +189,13 @@ final class H2Internals {
    * root can then complete its change without repeating it.
    */
   void cancelLock(Map<?, ?> map, Object root) {
-    Object unused = call(compareAndSetRoot, map, call(getRoot, map), root);
+    if ((Boolean) call(needFlush, root)) {
+      // Reading the map may have flushed it, which cannot be undone. No change begins with such a
+      // root.
+      unlock(map);
+    } else {
+      Object unused = call(compareAndSetRoot, map, call(getRoot, map), root);
+    }
   }
 
   /** Moves the buffered entries of a map into its tree, which may read from the file. */
@@ -189,7 +234,7 @@ final class H2Internals {
     return (Integer) call(getTransactionId, null, operation);
   }
 
-  private Class<?> type(String name) throws ClassNotFoundException {
+  Class<?> type(String name) throws ClassNotFoundException {
     return Class.forName("org.h2." + name, false, connectionType.getClassLoader());
   }
 

@@ -1,7 +1,5 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.AbstractCollection;
 import java.util.Collection;
 import java.util.Iterator;
@@ -31,10 +29,9 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
     this.snapshot = new ConsistentSnapshot(h2, store, original, transactions);
   }
 
-  /** Installs a registry in the store of a connection, unless the store already has one. */
-  static void install(H2Internals h2, Connection connection)
-      throws SQLException, IllegalAccessException {
-    Object store = h2.store(connection);
+  /** Installs a registry in the store of a database, unless the store already has one. */
+  static void install(H2Internals h2, Object database) throws IllegalAccessException {
+    Object store = h2.store(database);
     if (isInstalled(h2, store)) {
       return;
     }
@@ -42,7 +39,9 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
     storeLock.lock();
     try {
       if (!isInstalled(h2, store)) {
-        h2.replaceMaps(store, new MapRegistry(h2, store, h2.transactions(connection)));
+        Object transactions = h2.transactions(database);
+        h2.completeRecoveredCommits(transactions);
+        h2.replaceMaps(store, new MapRegistry(h2, store, transactions));
       }
     } finally {
       storeLock.unlock();

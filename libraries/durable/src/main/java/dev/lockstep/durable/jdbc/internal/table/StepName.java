@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.table;
 
+import dev.lockstep.durable.execution.ProgramStep;
 import java.util.Locale;
 
 /**
@@ -35,6 +36,11 @@ public record StepName(Kind kind, String name) {
     int space = text.indexOf(' ');
     return new StepName(
         Kind.valueOf(text.substring(0, space).toUpperCase(Locale.ROOT)), text.substring(space + 1));
+  }
+
+  /** Returns whether a step of a journal is {@link #MISSING}. */
+  public static boolean isMissing(ProgramStep step) {
+    return step.name().equals(MISSING.text());
   }
 
   /** Returns the name by which the core knows the step. */
