@@ -327,6 +327,22 @@ class CheckRemarksTest {
   }
 
   @Test
+  void a_type_error_in_an_invariant_is_reported_without_java_names() {
+    String module =
+        """
+        EXTENDS Naturals
+        VARIABLE n
+        Init == n = 3
+        Next == n' = {}
+        Positive == n + 1 > 0
+        """;
+
+    assertThat(failure("Sum", module, "INIT Init NEXT Next INVARIANT Positive"))
+        .hasMessageEndingWith(
+            "Positive failed. Plus of module Naturals needs an integer, not a set");
+  }
+
+  @Test
   void a_stack_overflow_that_recurs_during_trace_reconstruction_is_reported_in_plain_words() {
     CheckException failure = failure("Shaft", SHAFT, "INIT Init NEXT Next");
 

@@ -58,8 +58,8 @@ public final class MismatchException extends DurableException {
         execution,
         step,
         ("execution \"%s\", step %d is missing from the table durable_step, although later steps"
-             + " are there. The execution cannot continue. Fork it at this step to run the steps"
-             + " from here on again, or cancel it")
+                + " are there. The execution cannot continue. Fork it at this step to run the steps"
+                + " from here on again, or cancel it")
             .formatted(execution, step));
   }
 

@@ -534,9 +534,13 @@ public final class Diagnostics {
    */
   public static String withoutJavaNames(String output) {
     Matcher overridden = OVERRIDDEN.matcher(output);
-    if (!overridden.matches()) {
-      return output;
-    }
+    // TLC may first name the property that it was evaluating.
+    return overridden.find()
+        ? output.substring(0, overridden.start()) + describeOperatorError(overridden)
+        : output;
+  }
+
+  private static String describeOperatorError(Matcher overridden) {
     if (overridden.group(1).equals("TLCGetSet") || overridden.group(2).matches("TLC[GS]et.*")) {
       // TLCSet looks for a model checker, and assumes that there is a simulator if it finds none.
       return overridden.group(3).contains("TLCGlobals.simulator")
