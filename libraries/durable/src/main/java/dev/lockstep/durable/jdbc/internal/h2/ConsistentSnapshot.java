@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Iterates over the maps of an H2 store, and keeps other threads from changing any of them until
@@ -42,7 +43,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   private final H2Internals h2;
   private final Object store;
   private final Map<Integer, Map<?, ?>> mapsById;
-  private final Object transactions;
+  private final H2Transactions.Store transactions;
   private final List<Map<?, ?>> locked = new ArrayList<>();
 
   /** The maps in the order of iteration, which begins with the locked ones. */
@@ -53,11 +54,14 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   private long startNanos;
   private long transactionWaitNanos;
-  private int undoLogCount;
+  private Runnable removeOwnMarker = () -> {};
   private int position;
 
   ConsistentSnapshot(
-      H2Internals h2, Object store, Map<Integer, Map<?, ?>> mapsById, Object transactions) {
+      H2Internals h2,
+      Object store,
+      Map<Integer, Map<?, ?>> mapsById,
+      H2Transactions.Store transactions) {
     this.h2 = h2;
     this.store = store;
     this.mapsById = mapsById;
@@ -73,6 +77,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     transactionWaitNanos = MAX_WAIT_NANOS;
     order.clear();
     position = 0;
+    removeOwnMarker = transactions.markOwnCommit();
     try {
       lockAll();
     } catch (RuntimeException | Error e) {
@@ -88,7 +93,6 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     for (Map<?, ?> map : mapsById.values()) {
       (h2.isClosed(map) ? closed : h2.isUndoLog(map) ? undoLogs : tables).add(map);
     }
-    undoLogCount = undoLogs.size();
     while (!tryLock(tables, undoLogs)) {
       unlockAll();
       do {
@@ -96,7 +100,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
       } while (mustWaitForTransaction());
     }
     if (hasWaited(transactionWaitNanos)) {
-      overdue = ending();
+      overdue = transactions.ending();
     }
     // If H2 threw during the iteration, the maps would stay locked. It reads its file only to flush
     // a map, which is done here, and to remove a closed map, which comes after the unlocking.
@@ -129,7 +133,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     while (true) {
       Object root = h2.tryLock(undoLog);
       if (root == null) {
-        if (!ending().isEmpty()) {
+        if (!transactions.ending().isEmpty()) {
           return false;
         }
       } else if (!undoLog.isEmpty() && mustWaitForTransaction()) {
@@ -140,10 +144,10 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         locked.add(undoLog);
         if (undoLog.isEmpty()
             || hasWaited(MAX_WAIT_NANOS)
-            || h2.isLastRecordApplied(undoLog, mapsById)) {
+            || transactions.isRecoverable(undoLog, this::openMap)) {
           return true;
         }
-        // The transaction will find that the table is locked, and remove its record.
+        // The transaction will mark its commit, or find the table locked and remove its record.
         h2.cancelLock(locked.removeLast(), root);
       }
       pause();
@@ -154,11 +158,12 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     if (h2.isShortOfMemory(store)) {
       transactionWaitNanos = SHORT_WAIT_NANOS;
     }
-    return !hasWaited(transactionWaitNanos) && !overdue.containsAll(ending());
+    return !hasWaited(transactionWaitNanos) && !overdue.containsAll(transactions.ending());
   }
 
-  private List<?> ending() {
-    return h2.ending(transactions, undoLogCount);
+  private @Nullable Map<?, ?> openMap(int id) {
+    Map<?, ?> map = mapsById.get(id);
+    return map == null || h2.isClosed(map) ? null : map;
   }
 
   private boolean hasWaited(long nanos) {
@@ -177,8 +182,9 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   @Override
   public boolean hasNext() {
-    if (position >= locked.size()) {
+    if (position == locked.size()) {
       unlockAll();
+      removeOwnMarker.run();
     }
     return position < order.size();
   }

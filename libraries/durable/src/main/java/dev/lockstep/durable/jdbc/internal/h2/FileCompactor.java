@@ -49,9 +49,9 @@ final class FileCompactor {
   }
 
   /** Returns a compactor, or null if this version of H2 cannot be told to free chunks. */
-  static @Nullable FileCompactor of(H2Internals h2) {
+  static @Nullable FileCompactor of(H2Reflection classes, H2Internals h2) {
     try {
-      Method unused = h2.type("mvstore.FileStore").getMethod("dropUnusedChunks");
+      Method unused = classes.type("mvstore.FileStore").getMethod("dropUnusedChunks");
       return new FileCompactor(h2);
     } catch (ReflectiveOperationException e) {
       return null;

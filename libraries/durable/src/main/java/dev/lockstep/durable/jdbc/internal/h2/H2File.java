@@ -28,8 +28,9 @@ public final class H2File {
       Connection connection, boolean isOnDisk, Consumer<String> warnings) {
     H2File file = null;
     try {
-      H2Internals h2 = new H2Internals(connectionType(connection));
-      FileCompactor compactor = FileCompactor.of(h2);
+      H2Reflection classes = new H2Reflection(connectionType(connection).getClassLoader());
+      H2Internals h2 = new H2Internals(classes);
+      FileCompactor compactor = FileCompactor.of(classes, h2);
       file = new H2File(h2, /* isProtected= */ false, compactor);
       if (isOnDisk) {
         H2File protectedFile = new H2File(h2, /* isProtected= */ true, compactor);
@@ -80,7 +81,10 @@ public final class H2File {
           MapRegistry.install(h2, database);
         }
       } catch (IllegalAccessException | RuntimeException e) {
-        throw new SQLException("the H2 file cannot be protected: " + e, e);
+        // H2 wraps its own errors, for example if the database has been closed.
+        throw e.getCause() instanceof SQLException own
+            ? own
+            : new SQLException("the H2 file cannot be protected: " + e, e);
       }
     }
   }

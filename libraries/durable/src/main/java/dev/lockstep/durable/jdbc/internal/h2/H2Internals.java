@@ -1,14 +1,14 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
+
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class H2Internals {
   /** The method of the store that reads the roots that it is about to write to the file. */
   static final String SNAPSHOT_METHOD = "collectChangedMapRoots";
-
-  private static final Integer NO_SESSION = 0;
 
   private final Class<?> connectionType;
   private final Class<?> undoRecordType;
@@ -42,67 +40,36 @@ final class H2Internals {
   private final Method flushAndGetRoot;
   private final Method compareAndSetRoot;
   private final Method unlockRoot;
-  private final Method lastKey;
   private final Method tryLock;
   private final Method needFlush;
-  private final Field changedMap;
-  private final Field changedKey;
-  private final Method getOperationId;
-  private final Method getTransactionId;
-  private final Method getTransaction;
-  private final Method getStatus;
-  private final Field ownerId;
-  private final Method getOpenTransactions;
-  private final Method commit;
-  private final Method endTransaction;
-  private final Object committedStatus;
-  private final List<Object> endingStatuses;
+  private final H2Transactions transactions;
 
-  H2Internals(Class<?> connectionType) throws ReflectiveOperationException {
-    this.connectionType = connectionType;
-    undoRecordType = type("mvstore.tx.Record$Type");
-    getSession = method("jdbc.JdbcConnection", "getSession");
-    embeddedSession = field("engine.SessionRemote", "embedded");
-    getDatabase = method("engine.SessionLocal", "getDatabase");
-    getStore = method("engine.Database", "getStore");
-    getMvStore = method("mvstore.db.Store", "getMvStore");
-    getTransactionStore = method("mvstore.db.Store", "getTransactionStore");
+  H2Internals(H2Reflection classes) throws ReflectiveOperationException {
+    connectionType = classes.type("jdbc.JdbcConnection");
+    undoRecordType = classes.type("mvstore.tx.Record$Type");
+    getSession = classes.method("jdbc.JdbcConnection", "getSession");
+    embeddedSession = classes.field("engine.SessionRemote", "embedded");
+    getDatabase = classes.method("engine.SessionLocal", "getDatabase");
+    getStore = classes.method("engine.Database", "getStore");
+    getMvStore = classes.method("mvstore.db.Store", "getMvStore");
+    getTransactionStore = classes.method("mvstore.db.Store", "getTransactionStore");
 
-    Method unused = method("mvstore.MVStore", SNAPSHOT_METHOD, long.class);
-    maps = field("mvstore.MVStore", "maps");
-    storeLock = field("mvstore.MVStore", "storeLock");
-    unsavedMemory = field("mvstore.MVStore", "unsavedMemory");
-    needStore = method("mvstore.MVStore", "needStore");
+    Method unused = classes.method("mvstore.MVStore", SNAPSHOT_METHOD, long.class);
+    maps = classes.field("mvstore.MVStore", "maps");
+    storeLock = classes.field("mvstore.MVStore", "storeLock");
+    unsavedMemory = classes.field("mvstore.MVStore", "unsavedMemory");
+    needStore = classes.method("mvstore.MVStore", "needStore");
 
-    Class<?> root = type("mvstore.RootReference");
-    getValueType = method("mvstore.MVMap", "getValueType");
-    isClosed = method("mvstore.MVMap", "isClosed");
-    getRoot = method("mvstore.MVMap", "getRoot");
-    flushAndGetRoot = method("mvstore.MVMap", "flushAndGetRoot");
-    compareAndSetRoot = method("mvstore.MVMap", "compareAndSetRoot", root, root);
-    unlockRoot = method("mvstore.MVMap", "unlockRoot");
-    lastKey = method("mvstore.MVMap", "lastKey");
-    tryLock = method("mvstore.RootReference", "tryLock", int.class);
-    needFlush = method("mvstore.RootReference", "needFlush");
-
-    changedMap = field("mvstore.tx.Record", "mapId");
-    changedKey = field("mvstore.tx.Record", "key");
-    getOperationId = method("value.VersionedValue", "getOperationId");
-    getTransactionId = method("mvstore.tx.TransactionStore", "getTransactionId", long.class);
-    getTransaction = method("mvstore.tx.TransactionStore", "getTransaction", int.class);
-    getStatus = method("mvstore.tx.Transaction", "getStatus");
-    ownerId = field("mvstore.tx.Transaction", "ownerId");
-    Class<?> transaction = type("mvstore.tx.Transaction");
-    getOpenTransactions = method("mvstore.tx.TransactionStore", "getOpenTransactions");
-    commit = method("mvstore.tx.TransactionStore", "commit", transaction, boolean.class);
-    endTransaction =
-        method("mvstore.tx.TransactionStore", "endTransaction", transaction, boolean.class);
-    committedStatus = field("mvstore.tx.Transaction", "STATUS_COMMITTED").get(null);
-    endingStatuses =
-        List.of(
-            committedStatus,
-            field("mvstore.tx.Transaction", "STATUS_ROLLING_BACK").get(null),
-            field("mvstore.tx.Transaction", "STATUS_ROLLED_BACK").get(null));
+    Class<?> root = classes.type("mvstore.RootReference");
+    getValueType = classes.method("mvstore.MVMap", "getValueType");
+    isClosed = classes.method("mvstore.MVMap", "isClosed");
+    getRoot = classes.method("mvstore.MVMap", "getRoot");
+    flushAndGetRoot = classes.method("mvstore.MVMap", "flushAndGetRoot");
+    compareAndSetRoot = classes.method("mvstore.MVMap", "compareAndSetRoot", root, root);
+    unlockRoot = classes.method("mvstore.MVMap", "unlockRoot");
+    tryLock = classes.method("mvstore.RootReference", "tryLock", int.class);
+    needFlush = classes.method("mvstore.RootReference", "needFlush");
+    transactions = new H2Transactions(classes);
   }
 
   /**
@@ -123,18 +90,8 @@ final class H2Internals {
   }
 
   /** Returns the object that manages the transactions of a database. */
-  Object transactions(Object database) {
-    return call(getTransactionStore, call(getStore, database));
-  }
-
-  /** Completes the commits that a crash has interrupted, which H2 2.6 leaves half applied. */
-  void completeRecoveredCommits(Object transactions) {
-    for (Object one : (List<?>) call(getOpenTransactions, transactions)) {
-      if (read(ownerId, one).equals(NO_SESSION) && call(getStatus, one).equals(committedStatus)) {
-        Object unused = call(commit, transactions, one, true);
-        unused = call(endTransaction, transactions, one, true);
-      }
-    }
+  H2Transactions.Store transactions(Object database) {
+    return transactions.new Store(call(getTransactionStore, call(getStore, database)));
   }
 
   /** Returns whether a store has so many unsaved changes that further changes make it write. */
@@ -190,8 +147,7 @@ final class H2Internals {
    */
   void cancelLock(Map<?, ?> map, Object root) {
     if ((Boolean) call(needFlush, root)) {
-      // Reading the map may have flushed it, which cannot be undone. No change begins with such a
-      // root.
+      // A flush under the lock cannot be undone. No change begins with an unflushed root.
       unlock(map);
     } else {
       Object unused = call(compareAndSetRoot, map, call(getRoot, map), root);
@@ -201,72 +157,5 @@ final class H2Internals {
   /** Moves the buffered entries of a map into its tree, which may read from the file. */
   void flush(Map<?, ?> map) {
     Object unused = call(flushAndGetRoot, map);
-  }
-
-  /**
-   * Returns the transactions that are committing, or rolling back wholly or in part. H2 gives each
-   * transaction the lowest free id, and keeps an undo log for each id that it has used.
-   */
-  List<?> ending(Object transactions, int undoLogCount) {
-    // In H2 2.6, getOpenTransactions omits the transactions that are committing.
-    return IntStream.rangeClosed(1, undoLogCount)
-        .mapToObj(id -> call(getTransaction, transactions, id))
-        .filter(one -> one != null && endingStatuses.contains(call(getStatus, one)))
-        .toList();
-  }
-
-  /**
-   * Returns whether the last record of an undo log is for a row that its transaction has locked.
-   */
-  boolean isLastRecordApplied(Map<?, ?> undoLog, Map<Integer, Map<?, ?>> mapsById) {
-    Object operation = call(lastKey, undoLog);
-    Object record = undoLog.get(operation);
-    Map<?, ?> table = record == null ? null : mapsById.get((Integer) read(changedMap, record));
-    if (record == null || table == null || isClosed(table)) {
-      // The record marks a commit, or its table has been dropped.
-      return true;
-    }
-    Object row = table.get(read(changedKey, record));
-    return row != null && transactionId(call(getOperationId, row)) == transactionId(operation);
-  }
-
-  private int transactionId(Object operation) {
-    return (Integer) call(getTransactionId, null, operation);
-  }
-
-  Class<?> type(String name) throws ClassNotFoundException {
-    return Class.forName("org.h2." + name, false, connectionType.getClassLoader());
-  }
-
-  private Method method(String type, String name, Class<?>... parameters)
-      throws ReflectiveOperationException {
-    Method method = type(type).getDeclaredMethod(name, parameters);
-    method.setAccessible(true);
-    return method;
-  }
-
-  private Field field(String type, String name) throws ReflectiveOperationException {
-    Field field = type(type).getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
-  }
-
-  private static Object call(Method method, @Nullable Object target, Object... arguments) {
-    try {
-      return method.invoke(target, arguments);
-    } catch (InvocationTargetException e) {
-      // H2 handles its own exceptions by their types.
-      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static Object read(Field field, Object target) {
-    try {
-      return field.get(target);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

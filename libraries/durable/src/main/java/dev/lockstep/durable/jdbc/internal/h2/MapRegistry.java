@@ -22,7 +22,7 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
   private final Lock storeLock;
   private final ConsistentSnapshot snapshot;
 
-  private MapRegistry(H2Internals h2, Object store, Object transactions) {
+  private MapRegistry(H2Internals h2, Object store, H2Transactions.Store transactions) {
 
     this.original = h2.maps(store);
     this.storeLock = h2.storeLock(store);
@@ -39,8 +39,8 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
     storeLock.lock();
     try {
       if (!isInstalled(h2, store)) {
-        Object transactions = h2.transactions(database);
-        h2.completeRecoveredCommits(transactions);
+        H2Transactions.Store transactions = h2.transactions(database);
+        transactions.completeRecoveredCommits();
         h2.replaceMaps(store, new MapRegistry(h2, store, transactions));
       }
     } finally {

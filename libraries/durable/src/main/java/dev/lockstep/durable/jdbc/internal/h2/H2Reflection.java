@@ -1,0 +1,45 @@
+package dev.lockstep.durable.jdbc.internal.h2;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up and uses members of H2, including private ones. Class names omit {@code org.h2}. */
+record H2Reflection(ClassLoader loader) {
+  Class<?> type(String name) throws ClassNotFoundException {
+    return Class.forName("org.h2." + name, false, loader);
+  }
+
+  Method method(String type, String name, Class<?>... parameters)
+      throws ReflectiveOperationException {
+    Method method = type(type).getDeclaredMethod(name, parameters);
+    method.setAccessible(true);
+    return method;
+  }
+
+  Field field(String type, String name) throws ReflectiveOperationException {
+    Field field = type(type).getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
+  }
+
+  static Object call(Method method, @Nullable Object target, Object... arguments) {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      // H2 handles its own exceptions by their types.
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  static Object read(Field field, Object target) {
+    try {
+      return field.get(target);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
