@@ -107,13 +107,7 @@ class SpecMutantsOnBothEnginesTest {
       result = TrustedReduction.search(source, options, engine).result();
     } catch (SpecException e) {
       // TLC may append a second error, which occurs while it locates the first.
-      String first = String.valueOf(e.getMessage()).split("; ", 2)[0];
-      // TLC has two representations of a sequence, and words this error differently for each.
-      return "error: "
-          + first.replaceFirst(
-              "apply function: (.*) to argument (-?\\d+), which is not in the domain of the"
-                  + " function",
-              "apply tuple $1 to integer $2 which is out of domain");
+      return "error: " + String.valueOf(e.getMessage()).split("; ", 2)[0];
     }
     if (result.verdict() == Verdict.INCONCLUSIVE) {
       return UNFINISHED;

@@ -343,6 +343,19 @@ class CheckRemarksTest {
   }
 
   @Test
+  void a_function_on_strings_is_not_called_a_record_in_an_error() {
+    String module =
+        """
+        VARIABLE f
+        Init == f = [name \\in {"a", "b"} |-> 0]
+        Next == f["c"] = 0 /\\ UNCHANGED f
+        """;
+
+    assertThat(failure("Names", module, "INIT Init NEXT Next"))
+        .hasMessageContaining("which is not in the domain of the function");
+  }
+
+  @Test
   void a_stack_overflow_that_recurs_during_trace_reconstruction_is_reported_in_plain_words() {
     CheckException failure = failure("Shaft", SHAFT, "INIT Init NEXT Next");
 

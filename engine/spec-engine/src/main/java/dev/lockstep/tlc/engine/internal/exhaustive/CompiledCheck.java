@@ -355,9 +355,11 @@ final class CompiledCheck implements ModelChecker.Run {
     if (found.cause().isUnsupported() || found.run().isEmpty()) {
       throw found.cause();
     }
-    List<TLCStateInfo> run = replay.replayRun(found.run(), /* mayLeaveModel= */ false);
+    List<TLCStateInfo> run = replay.replayRunToError(found.run());
     TlcReplay.Failure failure =
-        replay.findFailure(found.run().getLast(), run.size()).orElseThrow(found::cause);
+        replay
+            .findFailure(found.run().getLast(), run.getLast().state, run.size())
+            .orElseThrow(found::cause);
     List<String> errors = List.of(failure.message());
     if (EvaluationFailure.isOutOfMemory(errors)) {
       throw found.cause();

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,6 +46,8 @@ final class TlcReplay {
    */
   record Failure(String message, RuntimeException cause, @Nullable TLCState successor) {}
 
+  private static final int MAX_GENERATED_INITIAL_STATES = 10_000;
+
   private final LoadedSpec spec;
   private final FastTool tool;
   private final ValueConverter values;
@@ -63,6 +66,13 @@ final class TlcReplay {
    * @param mayLeaveModel whether the last state may violate the constraints
    */
   List<TLCStateInfo> replayRun(List<Value[]> states, boolean mayLeaveModel) {
+    return replayRun(states, mayLeaveModel, this::findInitial);
+  }
+
+  private List<TLCStateInfo> replayRun(
+      List<Value[]> states,
+      boolean mayLeaveModel,
+      Function<Value[], Optional<TLCStateInfo>> initial) {
     List<TLCStateInfo> run = new ArrayList<>();
     try {
       for (Value[] state : states) {
@@ -70,7 +80,11 @@ final class TlcReplay {
         Value[] expanded = level == 0 ? null : states.get(level - 1);
         TLCState before = level == 0 ? null : run.getLast().state;
         TLCStateInfo step =
-            attempt(expanded, level, Phase.GENERATION, () -> findStep(before, state, level + 1))
+            attempt(
+                    expanded,
+                    level,
+                    Phase.GENERATION,
+                    () -> findStep(before, state, level + 1, initial))
                 .orElseGet(() -> unconfirmedStep(before, state));
         run.add(step);
         if (!isInModel(expanded, level, before, step.state)
@@ -86,6 +100,17 @@ final class TlcReplay {
     return run;
   }
 
+  /**
+   * Replays a run that ends with an evaluation error. TLC's message depends on whether it holds a
+   * function as a record, a tuple or a table, so TLC also generates the initial state itself.
+   */
+  List<TLCStateInfo> replayRunToError(List<Value[]> states) {
+    return replayRun(
+        states,
+        /* mayLeaveModel= */ false,
+        state -> generateInitial(state).or(() -> findInitial(state)));
+  }
+
   /** Evaluates formulas as in the expansion of a state; see {@link ReplayPosition#attempt}. */
   <T> Optional<T> attempt(Value @Nullable [] expanded, int level, Phase phase, Supplier<T> work) {
     return new ReplayPosition(journal, expanded, level, phase).attempt(work);
@@ -98,13 +123,15 @@ final class TlcReplay {
             || attempt(expanded, level, Phase.STEP, () -> tool.isInActions(from, to)).orElse(true));
   }
 
-  private TLCStateInfo findStep(@Nullable TLCState before, Value[] state, int number) {
-    Predicate<TLCState> isSame =
-        generated -> Value.sequence(values.fromTlc(generated)).is(Value.sequence(state));
+  private TLCStateInfo findStep(
+      @Nullable TLCState before,
+      Value[] state,
+      int number,
+      Function<Value[], Optional<TLCStateInfo>> initial) {
     Optional<TLCStateInfo> step =
         before == null
-            ? findInitial(values.toTlc(state), isSame)
-            : TlcStateFinder.findSuccessor(tool, before, isSame);
+            ? initial.apply(state)
+            : TlcStateFinder.findSuccessor(tool, before, sameAs(state));
     if (step.isEmpty()) {
       throw disagreement("TLC does not generate state %d of a counterexample".formatted(number));
     }
@@ -123,10 +150,22 @@ final class TlcReplay {
    * Finds an initial state. It first evaluates the initial predicate on the state, because there
    * may be millions of initial states to enumerate.
    */
-  private Optional<TLCStateInfo> findInitial(TLCState state, Predicate<TLCState> isSame) {
-    return isSurelyInitial(state)
-        ? Optional.of(new TLCStateInfo(state))
-        : TlcStateFinder.findInitial(tool, isSame);
+  private Optional<TLCStateInfo> findInitial(Value[] state) {
+    TLCState converted = values.toTlc(state);
+    return isSurelyInitial(converted)
+        ? Optional.of(new TLCStateInfo(converted))
+        : TlcStateFinder.findInitial(tool, sameAs(state));
+  }
+
+  /** Returns an initial state as TLC generates it, unless it comes after too many others. */
+  private Optional<TLCStateInfo> generateInitial(Value[] state) {
+    AtomicLong left = new AtomicLong(MAX_GENERATED_INITIAL_STATES);
+    return TlcStateFinder.findInitial(tool, sameAs(state).or(other -> left.decrementAndGet() == 0))
+        .filter(found -> left.get() > 0);
+  }
+
+  private Predicate<TLCState> sameAs(Value[] state) {
+    return generated -> Value.sequence(values.fromTlc(generated)).is(Value.sequence(state));
   }
 
   private boolean isSurelyInitial(TLCState state) {
@@ -249,20 +288,22 @@ final class TlcReplay {
    */
   void repeatWarnings(List<Value[]> states) {
     for (Value[] state : states) {
-      findFailure(state, ReplayPosition.UNKNOWN_LEVEL);
+      findFailure(state, values.toTlc(state), ReplayPosition.UNKNOWN_LEVEL);
     }
   }
 
   /**
    * Returns the evaluation error at which TLC's checker would stop among the steps from a state, if
    * there is one.
+   *
+   * @param from the same state for TLC's evaluator
    */
-  Optional<Failure> findFailure(Value[] state, int level) {
+  Optional<Failure> findFailure(Value[] state, TLCState from, int level) {
     List<Failure> failures = new ArrayList<>();
     Supplier<Boolean> search =
         () -> {
           try {
-            return stopsAfter(state, level, failures);
+            return stopsAfter(state, from, level, failures);
           } catch (Assert.TLCRuntimeException | EvalException e) {
             return failures.add(new Failure(String.valueOf(e.getMessage()), e, null));
           }
@@ -281,15 +322,17 @@ final class TlcReplay {
     int level = ReplayPosition.UNKNOWN_LEVEL;
     try {
       return attempt(
-              state, level, Phase.GENERATION, () -> stopsAfter(state, level, new ArrayList<>()))
+              state,
+              level,
+              Phase.GENERATION,
+              () -> stopsAfter(state, values.toTlc(state), level, new ArrayList<>()))
           .orElse(false);
     } catch (RuntimeException | StackOverflowError e) {
       return true;
     }
   }
 
-  private boolean stopsAfter(Value[] state, int level, List<Failure> failures) {
-    TLCState from = values.toTlc(state);
+  private boolean stopsAfter(Value[] state, TLCState from, int level, List<Failure> failures) {
     return TlcStateFinder.findSuccessor(tool, from, to -> stopsAt(state, level, from, to, failures))
         .isPresent();
   }
