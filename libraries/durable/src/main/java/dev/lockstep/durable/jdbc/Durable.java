@@ -217,6 +217,7 @@ public final class Durable implements AutoCloseable {
    * @return the recorded outcome, which is the earlier one if the call was already settled
    * @throws UnknownExecutionException if there is no such execution
    * @throws UnknownStepException if the execution has ended without a call of that name
+   * @throws MismatchException if the journal has no such call, and the database has lost a step
    * @throws NotACallException if the step is a sleep, or one that the program runs itself
    * @throws ValueException if the value cannot be written as JSON, or if a call that declares its
    *     class would get an object of a related class instead
@@ -236,6 +237,7 @@ public final class Durable implements AutoCloseable {
    * @return the recorded outcome, which is the earlier one if the call was already settled
    * @throws UnknownExecutionException if there is no such execution
    * @throws UnknownStepException if the execution has ended without a call of that name
+   * @throws MismatchException if the journal has no such call, and the database has lost a step
    * @throws NotACallException if the step is a sleep, or one that the program runs itself
    */
   public Outcome reject(String id, String step, String reason) {
