@@ -40,7 +40,9 @@ class SpecMutantsOnBothEnginesTest {
   /** The time limit for TLC, because a mutant can have infinitely many states of growing size. */
   private static final Duration BUDGET = Duration.ofSeconds(10);
 
+  private static final Options UNLIMITED = Options.deterministic().withFingerprintBytes(1 << 25);
   private static final String UNFINISHED = "unfinished";
+  private static final String HOLDS = Verdict.HOLDS.toString();
   private static final String LASSO = "a lasso that violates ";
 
   @ProtocolTest(having = Having.SPEC, from = Level.LONG)
@@ -54,9 +56,8 @@ class SpecMutantsOnBothEnginesTest {
         Level.current() == Level.LONG
             ? Level.QUICK.models(protocol).getFirst()
             : protocol.model("one-participant");
-    Options unlimited = Options.deterministic().withFingerprintBytes(1 << 25);
     Options limited =
-        unlimited.withBudget(BUDGET).withMaxStates(10_000 + 4 * small.total().orElseThrow());
+        UNLIMITED.withBudget(BUDGET).withMaxStates(10_000 + 4 * small.total().orElseThrow());
     SoftAssertions softly = new SoftAssertions();
     int compared = 0;
     try (SpecFiles files = catalog.extract(protocol)) {
@@ -72,18 +73,7 @@ class SpecMutantsOnBothEnginesTest {
         SpecSource source = MutatedModule.in(directory, model.source());
         String expected = outcome(source, limited, Engine.TLC);
         if (!expected.equals(UNFINISHED)) {
-          String actual = outcome(source, unlimited, Engine.AUTO);
-          String title = "%s %s %s".formatted(name, small.name(), mutant);
-          if (expected.startsWith(LASSO) && actual.startsWith(LASSO) && !actual.equals(expected)) {
-            // If several properties are violated, the one that TLC reports depends on the time of
-            // its check. So each engine must confirm the violation that the other has found.
-            softly
-                .assertThat(outcome(checkingOnly(source, actual), unlimited, Engine.TLC))
-                .as(title)
-                .isEqualTo(actual);
-            actual = outcome(checkingOnly(source, expected), unlimited, Engine.AUTO);
-          }
-          softly.assertThat(actual).as(title).isEqualTo(expected);
+          compare(source, expected, "%s %s %s".formatted(name, small.name(), mutant), softly);
           compared++;
         }
       }
@@ -92,10 +82,42 @@ class SpecMutantsOnBothEnginesTest {
     softly.assertAll();
   }
 
-  private static SpecSource checkingOnly(SpecSource source, String lasso) throws SpecException {
-    List<String> property = List.of(lasso.substring(LASSO.length()));
-    Configuration changed =
-        Configuration.of(source).checking(List.of(), property, /* deadlock= */ false);
+  /**
+   * Compares our engine with TLC's outcome. If a mutant violates several properties, the time of
+   * TLC's search for lassos decides which one it reports. The engines must then agree on the
+   * property of the lasso by itself, and on the model without that property.
+   */
+  private static void compare(
+      SpecSource source, String expected, String title, SoftAssertions softly)
+      throws SpecException, InterruptedException {
+    String actual = outcome(source, UNLIMITED, Engine.AUTO);
+    String lasso = expected.startsWith(LASSO) ? expected : actual;
+    if (actual.equals(expected)
+        || !lasso.startsWith(LASSO)
+        || actual.equals(UNFINISHED)
+        || actual.startsWith(HOLDS)
+        || expected.startsWith(HOLDS)) {
+      softly.assertThat(actual).as(title).isEqualTo(expected);
+      return;
+    }
+    String property = lasso.substring(LASSO.length());
+    Configuration all = Configuration.of(source);
+    SpecSource alone =
+        with(source, all.checking(List.of(), List.of(property), /* deadlock= */ false));
+    Engine other = lasso.equals(expected) ? Engine.AUTO : Engine.TLC;
+    softly.assertThat(outcome(alone, UNLIMITED, other)).as(title).isEqualTo(lasso);
+
+    List<String> others =
+        all.names(Configuration.PROPERTY).stream().filter(name -> !name.equals(property)).toList();
+    SpecSource rest =
+        with(
+            source, all.checking(all.names(Configuration.INVARIANT), others, all.checksDeadlock()));
+    String remaining = outcome(rest, UNLIMITED, Engine.TLC);
+    softly.assertThat(remaining).as(title).doesNotStartWith(HOLDS);
+    compare(rest, remaining, title + " without " + property, softly);
+  }
+
+  private static SpecSource with(SpecSource source, Configuration changed) {
     return new SpecSource(
         source.module(), source.directories(), source.configName(), changed.text());
   }
