@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
@@ -125,7 +126,11 @@ class H2SnapshotTest {
       return new MVMap<>(config, getKeyType(), getValueType()) {
         @Override
         public RootReference<Object, Object> flushAndGetRoot() {
-          LockSupport.parkNanos(1_000_000);
+          try {
+            Waiting.injectDelay(Duration.ofMillis(1));
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
           return super.flushAndGetRoot();
         }
       };
