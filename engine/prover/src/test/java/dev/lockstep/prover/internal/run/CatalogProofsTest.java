@@ -12,12 +12,13 @@ import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
 import dev.lockstep.tlc.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("protocol")
 final class CatalogProofsTest {
@@ -51,9 +52,13 @@ final class CatalogProofsTest {
     }
   }
 
-  @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"two-phase-commit-wire", "raft-wire"})
-  @Tag("long")
+  static Stream<String> wireProtocols() {
+    return CatalogProofs.onlyIfLong()
+        .filter(Set.of("two-phase-commit-wire", "raft-wire")::contains);
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("wireProtocols")
   void a_protocol_sends_only_what_its_wire_spec_allows(String protocol) throws Exception {
     try (SpecFiles files = CatalogProofs.files(protocol);
         SmtSolver solver = SmtSolver.bundled()) {
@@ -71,17 +76,26 @@ final class CatalogProofsTest {
    * The first mistake is that of the twin {@code raft-without-quorum}. The second lets Raft receive
    * a message that has not left, and the others make RaftWire too strict.
    */
-  @ParameterizedTest(name = "{2} in {0}")
-  @CsvSource(
-      delimiter = ';',
-      textBlock =
-          """
-          Raft; > Cardinality(voters); >= 0; P!WinnerIsFirst
-          RaftOnWire; msgs \\ outbox; msgs; ResponsesFollowRequests
-          RaftWire; \\/ u = term /\\ i \\in At(led, u).voters; \\/ u = term; Wire!Breaks
-          LeaderLogs; IF n <= At(logs, own.jump).base; IF n > At(logs, own.jump).base; Wire!TermAt
-          """)
-  @Tag("long")
+  static Stream<Arguments> mistakesOnTheWire() {
+    return wireProtocols().noneMatch("raft-wire"::equals)
+        ? Stream.empty()
+        : Stream.of(
+            Arguments.of("Raft", "> Cardinality(voters)", ">= 0", "P!WinnerIsFirst"),
+            Arguments.of("RaftOnWire", "msgs \\ outbox", "msgs", "ResponsesFollowRequests"),
+            Arguments.of(
+                "RaftWire",
+                "\\/ u = term /\\ i \\in At(led, u).voters",
+                "\\/ u = term",
+                "Wire!Breaks"),
+            Arguments.of(
+                "LeaderLogs",
+                "IF n <= At(logs, own.jump).base",
+                "IF n > At(logs, own.jump).base",
+                "Wire!TermAt"));
+  }
+
+  @ParameterizedTest(name = "{2} in {0}", allowZeroInvocations = true)
+  @MethodSource("mistakesOnTheWire")
   void a_mistake_leaves_an_obligation_of_raft_on_the_wire_open(
       String module, String right, String wrong, String subject) throws Exception {
     try (SpecFiles files = CatalogProofs.files("raft-wire");
