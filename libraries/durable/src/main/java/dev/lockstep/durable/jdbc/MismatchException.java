@@ -14,27 +14,27 @@ public final class MismatchException extends DurableException {
   private final int step;
 
   MismatchException(String execution, int step, String recorded, String asked) {
-    super(
+    this(
+        execution,
+        step,
         ("execution \"%s\", step %d: the journal says %s, the program of this worker asks for %s;"
                 + " the execution is halted. The program was changed, or does not do the same each"
                 + " time: deploy the one that wrote the journal, then call resume(\"%s\")")
             .formatted(execution, step, recorded, asked, execution));
-    this.execution = execution;
-    this.step = step;
   }
 
   /**
    * Creates an exception for a step that was recorded for a different element of a set or a map.
    */
   MismatchException(String execution, int step) {
-    super(
+    this(
+        execution,
+        step,
         ("execution \"%s\", step %d was done for another element of a set or a map than this replay"
                 + " has come to. The execution is halted, so that no step is repeated or skipped."
                 + " %s. The recorded steps keep their order, so cancel the execution, and start one"
                 + " for the remaining elements")
             .formatted(execution, step, OrderGuard.ADVICE));
-    this.execution = execution;
-    this.step = step;
   }
 
   MismatchException(String execution, int step, ValueException unreadable) {

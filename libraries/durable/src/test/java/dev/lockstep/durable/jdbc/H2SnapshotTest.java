@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,6 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.h2.api.Trigger;
+import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
@@ -85,6 +89,61 @@ class H2SnapshotTest {
       assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
           .isEqualTo("" + committed);
       assertConsistent(connection);
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_slow_rollback_does_not_undo_a_later_commit() throws Exception {
+    try (Connection connection = connect("bank");
+        Durable durable = Durable.on(JdbcProxies.source(() -> connect("bank"))).start()) {
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+      createTables(connection);
+      DurableFixture.execute(
+          connection,
+          "CREATE TRIGGER other AFTER UPDATE, ROLLBACK ON account FOR EACH ROW CALL '%s'"
+              .formatted(DepositDuringRollback.class.getName()));
+      connection.setAutoCommit(false);
+      DurableFixture.execute(connection, "UPDATE account SET balance = -1");
+
+      connection.rollback();
+
+      assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
+          .isEqualTo("100");
+    }
+  }
+
+  /** Commits a deposit on another connection, as soon as a rollback has unlocked account 1. */
+  public static final class DepositDuringRollback implements Trigger {
+    @Override
+    public void fire(Connection connection, Object[] oldRow, Object[] newRow) throws SQLException {
+      if (List.of(oldRow).equals(List.of(1, -1))) {
+        String url = "jdbc:h2:" + database(connection).getDatabasePath();
+        try (Connection other = DriverManager.getConnection(url)) {
+          DurableFixture.execute(other, "UPDATE account SET balance = 100 WHERE id = 1");
+        }
+      }
+    }
+  }
+
+  @Test
+  void an_unknown_version_of_h2_causes_a_warning() throws Exception {
+    try (Connection connection = connect("bank")) {
+      DatabaseMetaData newer =
+          JdbcProxies.intercepting(
+              DatabaseMetaData.class,
+              connection.getMetaData(),
+              (method, original) -> method.equals("getDriverMinorVersion") ? 99 : original.call());
+      Connection wrapped =
+          JdbcProxies.intercepting(
+              Connection.class,
+              connection,
+              (method, original) -> method.equals("getMetaData") ? newer : original.call());
+      List<String> warnings = new ArrayList<>();
+
+      assertThat(H2File.of(wrapped, /* isOnDisk= */ true, warnings::add)).isNotNull();
+
+      assertThat(warnings).singleElement().asString().contains("this release does not know H2");
     }
   }
 
@@ -191,7 +250,11 @@ class H2SnapshotTest {
   }
 
   private static MVStore store(Connection connection) {
+    return database(connection).getStore().getMvStore();
+  }
+
+  private static Database database(Connection connection) {
     SessionLocal session = (SessionLocal) ((JdbcConnection) connection).getSession();
-    return session.getDatabase().getStore().getMvStore();
+    return session.getDatabase();
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A transaction has written an undo record, but has not locked the row yet. Recovery would
  *       apply that record, even if another transaction has changed the row since.
- *   <li>A transaction is rolling back. If the root of its undo log is replaced, it restores a row a
- *       second time, although the first time has unlocked the row.
+ *   <li>A transaction is rolling back, and has restored a row but not yet removed its undo record.
+ *       A long rollback is paused between two rows, which needs the {@link RollbackGuard}.
  *   <li>A transaction is committing. H2 2.6 makes a commit visible before it marks the undo log,
  *       and does not complete a marked commit during recovery.
  * </ul>
  */
 final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
-  /** The longest wait for these situations to end, during which no other commit can return. */
+  /** The longest wait for one such situation to end, during which no other commit can return. */
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
@@ -44,6 +45,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   private final Object store;
   private final Map<Integer, Map<?, ?>> mapsById;
   private final H2Transactions.Store transactions;
+  private final RollbackGuard rollbacks;
   private final List<Map<?, ?>> locked = new ArrayList<>();
 
   /** The maps in the order of iteration, which begins with the locked ones. */
@@ -51,6 +53,11 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   /** The transactions that an earlier snapshot has waited for in vain. */
   private List<?> overdue = List.of();
+
+  /**
+   * The times in nanoseconds since which this snapshot has waited for undo logs to be recoverable.
+   */
+  private final IdentityHashMap<Map<?, ?>, Long> unrecoverableSince = new IdentityHashMap<>();
 
   private long startNanos;
   private long transactionWaitNanos;
@@ -61,11 +68,13 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
       H2Internals h2,
       Object store,
       Map<Integer, Map<?, ?>> mapsById,
-      H2Transactions.Store transactions) {
+      H2Transactions.Store transactions,
+      RollbackGuard rollbacks) {
     this.h2 = h2;
     this.store = store;
     this.mapsById = mapsById;
     this.transactions = transactions;
+    this.rollbacks = rollbacks;
   }
 
   /**
@@ -77,6 +86,8 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     transactionWaitNanos = MAX_WAIT_NANOS;
     order.clear();
     position = 0;
+    unrecoverableSince.clear();
+    rollbacks.beforeSnapshot();
     removeOwnMarker = transactions.markOwnCommit();
     try {
       lockAll();
@@ -99,7 +110,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         pause();
       } while (mustWaitForTransaction());
     }
-    if (hasWaited(transactionWaitNanos)) {
+    if (hasWaitedForTransactions()) {
       overdue = transactions.ending();
     }
     // If H2 threw during the iteration, the maps would stay locked. It reads its file only to flush
@@ -142,9 +153,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         return false;
       } else {
         locked.add(undoLog);
-        if (undoLog.isEmpty()
-            || hasWaited(MAX_WAIT_NANOS)
-            || transactions.isRecoverable(undoLog, this::openMap)) {
+        if (!mustWaitForUndoLog(undoLog)) {
           return true;
         }
         // The transaction will mark its commit, or find the table locked and remove its record.
@@ -154,11 +163,20 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     }
   }
 
+  private boolean mustWaitForUndoLog(Map<?, ?> undoLog) {
+    if (undoLog.isEmpty() || transactions.isRecoverable(undoLog, this::openMap)) {
+      unrecoverableSince.remove(undoLog);
+      return false;
+    }
+    long now = System.nanoTime();
+    return now - unrecoverableSince.computeIfAbsent(undoLog, log -> now) < MAX_WAIT_NANOS;
+  }
+
   private boolean mustWaitForTransaction() {
     if (h2.isShortOfMemory(store)) {
       transactionWaitNanos = SHORT_WAIT_NANOS;
     }
-    return !hasWaited(transactionWaitNanos) && !overdue.containsAll(transactions.ending());
+    return !hasWaitedForTransactions() && !overdue.containsAll(transactions.ending());
   }
 
   private @Nullable Map<?, ?> openMap(int id) {
@@ -166,8 +184,8 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     return map == null || h2.isClosed(map) ? null : map;
   }
 
-  private boolean hasWaited(long nanos) {
-    return System.nanoTime() - startNanos >= nanos;
+  private boolean hasWaitedForTransactions() {
+    return System.nanoTime() - startNanos >= transactionWaitNanos;
   }
 
   private static void pause() {
@@ -185,6 +203,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     if (position == locked.size()) {
       unlockAll();
       removeOwnMarker.run();
+      rollbacks.afterSnapshot();
     }
     return position < order.size();
   }

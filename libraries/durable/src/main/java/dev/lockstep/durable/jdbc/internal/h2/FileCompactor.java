@@ -1,11 +1,11 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
-import dev.lockstep.durable.jdbc.internal.DurableLogger;
-import java.lang.reflect.InvocationTargetException;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
+
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -42,17 +42,36 @@ final class FileCompactor {
 
   private final H2Internals h2;
   private final AtomicLong compactedAt = new AtomicLong();
-  private volatile boolean hasFailed;
+  private final Method getCurrentVersion;
+  private final Method executeFilestoreOperation;
+  private final Method getRetentionTime;
+  private final Method setRetentionTime;
+  private final Method getVersionsToKeep;
+  private final Method setVersionsToKeep;
+  private final Method sync;
+  private final Method compact;
+  private final Method getFileStore;
+  private final Method dropUnusedChunks;
 
-  private FileCompactor(H2Internals h2) {
+  private FileCompactor(H2Reflection classes, H2Internals h2) throws ReflectiveOperationException {
     this.h2 = h2;
+    getCurrentVersion = classes.method("mvstore.MVStore", "getCurrentVersion");
+    executeFilestoreOperation =
+        classes.method("mvstore.MVStore", "executeFilestoreOperation", Runnable.class);
+    getRetentionTime = classes.method("mvstore.MVStore", "getRetentionTime");
+    setRetentionTime = classes.method("mvstore.MVStore", "setRetentionTime", int.class);
+    getVersionsToKeep = classes.method("mvstore.MVStore", "getVersionsToKeep");
+    setVersionsToKeep = classes.method("mvstore.MVStore", "setVersionsToKeep", int.class);
+    sync = classes.method("mvstore.MVStore", "sync");
+    compact = classes.method("mvstore.MVStore", "compact", int.class, int.class);
+    getFileStore = classes.method("mvstore.MVStore", "getFileStore");
+    dropUnusedChunks = classes.method("mvstore.FileStore", "dropUnusedChunks");
   }
 
   /** Returns a compactor, or null if this version of H2 cannot be told to free chunks. */
   static @Nullable FileCompactor of(H2Reflection classes, H2Internals h2) {
     try {
-      Method unused = classes.type("mvstore.FileStore").getMethod("dropUnusedChunks");
-      return new FileCompactor(h2);
+      return new FileCompactor(classes, h2);
     } catch (ReflectiveOperationException e) {
       return null;
     }
@@ -63,67 +82,41 @@ final class FileCompactor {
    * caller has already committed.
    */
   void compactIfDue(Connection connection) {
-    if (hasFailed) {
-      return;
-    }
     try {
       Object database = h2.database(connection);
       if (database == null) {
         return;
       }
       Object store = h2.store(database);
-      long version = (Long) call(store, "getCurrentVersion");
+      long version = (Long) call(getCurrentVersion, store);
       long last = compactedAt.get();
       if (Math.abs(version - last) >= CHUNKS_PER_COMPACTION
           && compactedAt.compareAndSet(last, version)) {
         Runnable compaction = () -> compact(store);
-        store
-            .getClass()
-            .getMethod("executeFilestoreOperation", Runnable.class)
-            .invoke(store, compaction);
+        run(executeFilestoreOperation, store, compaction);
       }
-    } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-      onFailure(e);
+    } catch (SQLException | RuntimeException e) {
+      // The database has been closed since the commit. It is compacted again once it is reopened.
     }
   }
 
   /** Compacts the file. This method must not throw, because H2 would then close the file. */
   private void compact(Object store) {
     try {
-      int retention = (Integer) call(store, "getRetentionTime");
-      int versions = ((Number) call(store, "getVersionsToKeep")).intValue();
-      run(store, "sync");
+      int retention = (Integer) call(getRetentionTime, store);
+      int versions = ((Number) call(getVersionsToKeep, store)).intValue();
+      run(sync, store);
       try {
-        run(store, "setRetentionTime", 0);
-        run(store, "setVersionsToKeep", Math.max(versions, KEPT_VERSIONS));
-        run(call(store, "getFileStore"), "dropUnusedChunks");
-        run(store, "compact", FILL_PERCENT, MAX_MOVED_BYTES);
+        run(setRetentionTime, store, 0);
+        run(setVersionsToKeep, store, Math.max(versions, KEPT_VERSIONS));
+        run(dropUnusedChunks, call(getFileStore, store));
+        run(compact, store, FILL_PERCENT, MAX_MOVED_BYTES);
       } finally {
-        run(store, "setRetentionTime", retention);
-        run(store, "setVersionsToKeep", versions);
+        run(setRetentionTime, store, retention);
+        run(setVersionsToKeep, store, versions);
       }
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      onFailure(e);
+    } catch (RuntimeException e) {
+      // The cause may be transient, such as an interrupt. The next commit reports a full disk.
     }
-  }
-
-  private void onFailure(Exception e) {
-    // An exception from H2 itself may be transient, such as an interrupt or a full disk. The next
-    // commit reports the latter.
-    if (!(e instanceof InvocationTargetException || e instanceof SQLException)) {
-      hasFailed = true;
-      DurableLogger.error("the file of H2 is not compacted any more until it is closed", e);
-    }
-  }
-
-  private static Object call(Object target, String method) throws ReflectiveOperationException {
-    return target.getClass().getMethod(method).invoke(target);
-  }
-
-  private static void run(Object target, String method, Integer... arguments)
-      throws ReflectiveOperationException {
-    Class<?>[] types = new Class<?>[arguments.length];
-    Arrays.fill(types, int.class);
-    target.getClass().getMethod(method, types).invoke(target, (Object[]) arguments);
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The file of an H2 database that is embedded in this process. This class is thread-safe. */
 public final class H2File {
+  private static final int NEWEST_MINOR_VERSION = 6;
+
   private final H2Internals h2;
   private final boolean isProtected;
   private final @Nullable FileCompactor compactor;
@@ -33,6 +36,7 @@ public final class H2File {
       FileCompactor compactor = FileCompactor.of(classes, h2);
       file = new H2File(h2, /* isProtected= */ false, compactor);
       if (isOnDisk) {
+        requireKnownVersion(connection.getMetaData());
         H2File protectedFile = new H2File(h2, /* isProtected= */ true, compactor);
         protectedFile.protect(connection);
         file = protectedFile;
@@ -48,6 +52,14 @@ public final class H2File {
       }
     }
     return file;
+  }
+
+  /** A newer H2 may call methods that {@link MapRegistry} does not forward, and lose tables. */
+  private static void requireKnownVersion(DatabaseMetaData driver) throws SQLException {
+    if (driver.getDriverMajorVersion() != 2
+        || driver.getDriverMinorVersion() > NEWEST_MINOR_VERSION) {
+      throw new SQLException("this release does not know H2 " + driver.getDriverVersion());
+    }
   }
 
   private static Class<?> connectionType(Connection connection) throws SQLException {

@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc.internal.h2;
 
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -43,6 +44,7 @@ final class H2Internals {
   private final Method tryLock;
   private final Method needFlush;
   private final H2Transactions transactions;
+  private final Map<?, ?> closedMap;
 
   H2Internals(H2Reflection classes) throws ReflectiveOperationException {
     connectionType = classes.type("jdbc.JdbcConnection");
@@ -70,6 +72,18 @@ final class H2Internals {
     tryLock = classes.method("mvstore.RootReference", "tryLock", int.class);
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
+
+    Object builder = classes.type("mvstore.MVStore$Builder").getConstructor().newInstance();
+    Object inMemory = call(classes.method("mvstore.MVStore$Builder", "open"), builder);
+    closedMap =
+        (Map<?, ?>)
+            call(classes.method("mvstore.MVStore", "openMap", String.class), inMemory, "closed");
+    run(classes.method("mvstore.MVStore", "close"), inMemory);
+  }
+
+  /** Returns a closed map that belongs to no database. */
+  Map<?, ?> closedMap() {
+    return closedMap;
   }
 
   /**
@@ -138,7 +152,7 @@ final class H2Internals {
   }
 
   void unlock(Map<?, ?> map) {
-    Object unused = call(unlockRoot, map);
+    run(unlockRoot, map);
   }
 
   /**
@@ -150,12 +164,12 @@ final class H2Internals {
       // A flush under the lock cannot be undone. No change begins with an unflushed root.
       unlock(map);
     } else {
-      Object unused = call(compareAndSetRoot, map, call(getRoot, map), root);
+      run(compareAndSetRoot, map, call(getRoot, map), root);
     }
   }
 
   /** Moves the buffered entries of a map into its tree, which may read from the file. */
   void flush(Map<?, ?> map) {
-    Object unused = call(flushAndGetRoot, map);
+    run(flushAndGetRoot, map);
   }
 }

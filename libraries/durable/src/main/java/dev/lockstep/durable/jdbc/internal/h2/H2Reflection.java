@@ -18,6 +18,15 @@ record H2Reflection(ClassLoader loader) {
     return method;
   }
 
+  /** Returns a method that only some versions of H2 have, or null. */
+  @Nullable Method optionalMethod(String type, String name, Class<?>... parameters) {
+    try {
+      return method(type, name, parameters);
+    } catch (ReflectiveOperationException otherVersion) {
+      return null;
+    }
+  }
+
   Field field(String type, String name) throws ReflectiveOperationException {
     Field field = type(type).getDeclaredField(name);
     field.setAccessible(true);
@@ -33,6 +42,10 @@ record H2Reflection(ClassLoader loader) {
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  static void run(Method method, Object target, Object... arguments) {
+    Object unused = call(method, target, arguments);
   }
 
   static Object read(Field field, Object target) {

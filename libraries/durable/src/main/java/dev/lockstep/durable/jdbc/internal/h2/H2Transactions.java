@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc.internal.h2;
 
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +35,11 @@ final class H2Transactions {
   private final Method commit;
   private final Method endTransaction;
   private final Object committedStatus;
-  private final List<Object> endingStatuses;
+  private final List<Object> rollbackStatuses;
+  private final Field undoLogs;
+  private final Field transactionId;
+  private final Field session;
+  private final @Nullable Method isLockedByCurrentThread;
   private final Method lastKey;
   private final Field openIds;
   private final Method idLimit;
@@ -42,19 +48,7 @@ final class H2Transactions {
   /**
    * The members for H2 2.5 and later, which make a commit visible before they mark its undo log.
    */
-  private record LateMarker(
-      Method add,
-      Method remove,
-      Field undoLogs,
-      Field transactionId,
-      Field session,
-      Method isLockedByCurrentThread) {
-    boolean isOfCurrentThread(Object transaction) {
-      Object owner = read(session, transaction);
-      return isLockedByCurrentThread.getDeclaringClass().isInstance(owner)
-          && (Boolean) call(isLockedByCurrentThread, owner);
-    }
-  }
+  private record LateMarker(Method add, Method remove) {}
 
   H2Transactions(H2Reflection classes) throws ReflectiveOperationException {
     changedMap = classes.field("mvstore.tx.Record", "mapId");
@@ -71,34 +65,30 @@ final class H2Transactions {
     endTransaction =
         classes.method("mvstore.tx.TransactionStore", "endTransaction", transaction, boolean.class);
     committedStatus = classes.field("mvstore.tx.Transaction", "STATUS_COMMITTED").get(null);
-    endingStatuses =
+    rollbackStatuses =
         List.of(
-            committedStatus,
             classes.field("mvstore.tx.Transaction", "STATUS_ROLLING_BACK").get(null),
             classes.field("mvstore.tx.Transaction", "STATUS_ROLLED_BACK").get(null));
     lastKey = classes.method("mvstore.MVMap", "lastKey");
     openIds = classes.field("mvstore.tx.TransactionStore", "openTransactions");
     idLimit = classes.type("mvstore.tx.VersionedBitSet").getMethod("length");
     idLimit.setAccessible(true);
+    undoLogs = classes.field("mvstore.tx.TransactionStore", "undoLogs");
+    transactionId = classes.field("mvstore.tx.Transaction", "transactionId");
+    session = classes.field("mvstore.tx.Transaction", "listener");
+    isLockedByCurrentThread = classes.optionalMethod("engine.Session", "isLockedByCurrentThread");
     lateMarker = lateMarker(classes);
   }
 
   private static @Nullable LateMarker lateMarker(H2Reflection classes)
       throws ReflectiveOperationException {
-    try {
-      Method unused =
-          classes.method("mvstore.tx.TransactionStore", "markUndoLogAsCommitted", int.class);
+    String type = "mvstore.tx.TransactionStore";
+    if (classes.optionalMethod(type, "markUndoLogAsCommitted", int.class) != null) {
       return null;
-    } catch (NoSuchMethodException newerVersion) {
-      return new LateMarker(
-          classes.method(
-              "mvstore.tx.TransactionStore", "markUndoLogAsCommitted", int.class, long.class),
-          classes.method("mvstore.tx.TransactionStore", "removeUndoLogRecord", int.class),
-          classes.field("mvstore.tx.TransactionStore", "undoLogs"),
-          classes.field("mvstore.tx.Transaction", "transactionId"),
-          classes.field("mvstore.tx.Transaction", "listener"),
-          classes.method("engine.Session", "isLockedByCurrentThread"));
     }
+    return new LateMarker(
+        classes.method(type, "markUndoLogAsCommitted", int.class, long.class),
+        classes.method(type, "removeUndoLogRecord", int.class));
   }
 
   /** The transactions of one open database. */
@@ -113,19 +103,29 @@ final class H2Transactions {
     void completeRecoveredCommits() {
       for (Object one : (List<?>) call(getOpenTransactions, transactions)) {
         if (read(ownerId, one).equals(NO_SESSION) && isCommitting(one)) {
-          Object unused = call(commit, transactions, one, true);
-          unused = call(endTransaction, transactions, one, true);
+          run(commit, transactions, one, true);
+          run(endTransaction, transactions, one, true);
         }
       }
     }
 
     /** Returns the transactions that are committing, or rolling back wholly or in part. */
     List<?> ending() {
+      return withStatus(
+          status -> status.equals(committedStatus) || rollbackStatuses.contains(status));
+    }
+
+    /** Returns the transactions that are rolling back wholly or in part. */
+    List<?> rollingBack() {
+      return withStatus(rollbackStatuses::contains);
+    }
+
+    private List<?> withStatus(Predicate<Object> isWanted) {
       // In H2 2.6, getOpenTransactions omits the transactions that are committing.
       Object ids = ((AtomicReference<?>) read(openIds, transactions)).get();
       return IntStream.range(1, (Integer) call(idLimit, ids))
           .mapToObj(id -> call(getTransaction, transactions, id))
-          .filter(one -> one != null && endingStatuses.contains(call(getStatus, one)))
+          .filter(one -> one != null && isWanted.test(call(getStatus, one)))
           .toList();
     }
 
@@ -147,8 +147,31 @@ final class H2Transactions {
         return false;
       }
       Map<?, ?> table = openMaps.apply((Integer) read(changedMap, record));
-      Object row = table == null ? null : table.get(read(changedKey, record));
-      return table == null || (row != null && transactionId(call(getOperationId, row)) == id);
+      return table == null || holdsRow(id, record, table);
+    }
+
+    /**
+     * Returns whether the current thread has already restored the row of its last undo record. The
+     * thread must be rolling back a change of the given table.
+     */
+    boolean hasRestoredLastRow(int tableId, Map<?, ?> table) {
+      List<?> all = rollingBack();
+      // A thread that aborts another session does not lock it.
+      List<?> own =
+          all.size() == 1 ? all : all.stream().filter(one -> isOfCurrentThread(one)).toList();
+      if (own.size() != 1) {
+        return false;
+      }
+      int id = (Integer) read(transactionId, own.getFirst());
+      Object record = lastRecord(id);
+      return record != null
+          && (Integer) read(changedMap, record) == tableId
+          && !holdsRow(id, record, table);
+    }
+
+    private @Nullable Object lastRecord(int transaction) {
+      Map<?, ?> undoLog = ((Map<?, ?>[]) read(undoLogs, transactions))[transaction];
+      return undoLog.isEmpty() ? null : undoLog.get(call(lastKey, undoLog));
     }
 
     /**
@@ -161,19 +184,34 @@ final class H2Transactions {
       LateMarker marker = lateMarker;
       if (marker != null) {
         for (Object one : ending()) {
-          if (isCommitting(one) && marker.isOfCurrentThread(one)) {
-            int id = (Integer) read(marker.transactionId(), one);
-            Map<?, ?> undoLog = ((Map<?, ?>[]) read(marker.undoLogs(), transactions))[id];
-            Object last = undoLog.isEmpty() ? null : undoLog.get(call(lastKey, undoLog));
+          if (isCommitting(one) && isOfCurrentThread(one)) {
+            int id = (Integer) read(transactionId, one);
+            Object last = lastRecord(id);
             if (last != null && !isCommitMarker(last)) {
-              Object unused = call(marker.add(), transactions, id, ANY_COMMIT_NUMBER);
-              return () -> call(marker.remove(), transactions, id);
+              run(marker.add(), transactions, id, ANY_COMMIT_NUMBER);
+              return () -> run(marker.remove(), transactions, id);
             }
           }
         }
       }
       return () -> {};
     }
+  }
+
+  /** Returns whether a transaction has the lock of the row that an undo record is for. */
+  private boolean holdsRow(int transaction, Object record, Map<?, ?> table) {
+    Object row = table.get(read(changedKey, record));
+    return row != null && transactionId(call(getOperationId, row)) == transaction;
+  }
+
+  private boolean isOfCurrentThread(Object transaction) {
+    Object owner = read(session, transaction);
+    if (isLockedByCurrentThread == null) {
+      // H2 2.1 synchronizes on the session.
+      return Thread.holdsLock(owner);
+    }
+    return isLockedByCurrentThread.getDeclaringClass().isInstance(owner)
+        && (Boolean) call(isLockedByCurrentThread, owner);
   }
 
   private boolean isCommitting(@Nullable Object transaction) {

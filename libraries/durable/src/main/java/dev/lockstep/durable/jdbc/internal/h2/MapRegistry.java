@@ -13,20 +13,21 @@ import org.jspecify.annotations.Nullable;
  * ConsistentSnapshot} to its file. This class is thread-safe.
  *
  * <p>The entries stay in the original table, which another thread may still be using. This class
- * forwards the methods that H2 calls, and extends {@code ConcurrentHashMap} only because that is
- * the type of H2's field.
+ * forwards the methods that the supported versions of H2 call, and extends {@code
+ * ConcurrentHashMap} only because that is the type of H2's field.
  */
 @SuppressWarnings("serial")
 final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
   private final Map<Integer, Map<?, ?>> original;
   private final Lock storeLock;
   private final ConsistentSnapshot snapshot;
+  private final RollbackGuard rollbacks;
 
   private MapRegistry(H2Internals h2, Object store, H2Transactions.Store transactions) {
-
     this.original = h2.maps(store);
     this.storeLock = h2.storeLock(store);
-    this.snapshot = new ConsistentSnapshot(h2, store, original, transactions);
+    this.rollbacks = new RollbackGuard(transactions, h2.closedMap());
+    this.snapshot = new ConsistentSnapshot(h2, store, original, transactions, rollbacks);
   }
 
   /** Installs a registry in the store of a database, unless the store already has one. */
@@ -89,7 +90,8 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
 
   @Override
   public @Nullable Map<?, ?> get(Object id) {
-    return original.get(id);
+    Map<?, ?> map = original.get(id);
+    return map == null ? null : rollbacks.lookUp((Integer) id, map);
   }
 
   @Override
