@@ -21,7 +21,6 @@ import dev.lockstep.prover.internal.typing.SpecConstants;
 import dev.lockstep.prover.internal.typing.StateTypes;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.tlc.internal.term.Operator;
@@ -64,6 +63,16 @@ final class Inference {
   /** The number of entries of {@link #SIZES} that are tried with the small vocabulary. */
   private static final int SMALL_SIZES = 4;
 
+  /** What is known about the goal in the configured model. */
+  private enum ModelStatus {
+    UNCHECKED,
+    /** The check has found no violation, or its result has been reported. */
+    NOTHING_TO_REPORT,
+    /** The model has a violating run, which may not be a run of the module as written. */
+    UNCONFIRMED,
+    VIOLATED
+  }
+
   private final ModuleTree module;
   private final InferenceGoal goal;
   private final List<ModuleTree.Statement> assumptions;
@@ -76,7 +85,8 @@ final class Inference {
   private final SmallInstances small;
   private final List<Property> goals;
   private final ReachableStates reachable;
-  private Optional<SpecSource> uncheckedModel;
+  private final ConfiguredModel model;
+  private ModelStatus modelStatus;
   private int checks;
 
   /** Reads the spec and the goal. It throws {@code TranslationException} if the prover would. */
@@ -94,7 +104,7 @@ final class Inference {
     InferenceGoal asked = InferenceGoal.of(module, config, source.invariants());
     this.goal = catalogProof(source).map(one -> asked.withAssumptionsOf(one, module)).orElse(asked);
     this.limits = limits;
-    this.uncheckedModel = limits.checksModel() ? Optional.of(source.spec()) : Optional.empty();
+    this.modelStatus = limits.checksModel() ? ModelStatus.UNCHECKED : ModelStatus.NOTHING_TO_REPORT;
     this.checker = checker;
     this.report = report;
     this.listener = listener;
@@ -117,6 +127,7 @@ final class Inference {
             .map(claim -> Property.goal(claim, spec))
             .toList();
     this.reachable = new ReachableStates(spec, random);
+    this.model = new ConfiguredModel(source.spec(), goal);
   }
 
   /** Returns the catalog's proof of a protocol, if there is one. Only its assumptions are used. */
@@ -131,6 +142,12 @@ final class Inference {
 
   /** Runs the inference, and leaves its results in the report. */
   void run(BooleanSupplier isStopped) throws SpecException, InterruptedException {
+    try (model) {
+      search(isStopped);
+    }
+  }
+
+  private void search(BooleanSupplier isStopped) throws SpecException, InterruptedException {
     listener.onProgress("exploring small instances", 0, 0);
     if (!exploreInstances()) {
       return;
@@ -161,7 +178,7 @@ final class Inference {
               lemmas,
               limits.obstacles(),
               random,
-              one -> show(invariant, Optional.of(one)));
+              one -> onObstacle(invariant, one));
       selection.admit(reachable.all());
       boolean quick = !rich;
       while (selection.strengthen().isEmpty()) {
@@ -178,6 +195,9 @@ final class Inference {
           return;
         }
         quick &= learnt && checks < QUICK_CHECKS;
+      }
+      if (modelStatus == ModelStatus.VIOLATED) {
+        return;
       }
       listener.onProgress("exploring small instances further", 0, 0);
       reachable.explore(2 * EXPLORED_STEPS);
@@ -215,48 +235,61 @@ final class Inference {
     Optional<List<State>> run = states.violation(goals);
     if (run.isPresent()) {
       Map<String, TlaValue> constants = run.get().getFirst().instance().constants();
-      String unconfirmed =
-          ("A goal seems false or undefined in a run with the constants %s, but TLC does not"
-                  + " confirm a violation. An ASSUME may be missing; lockstep check may say more.")
-              .formatted(constants);
-      confirmAndReport(constants, run.get().stream().map(spec::values).toList(), unconfirmed);
+      if (!confirmAndReport(constants, run.get().stream().map(spec::values).toList())) {
+        report.note(
+            ("A goal seems false or undefined in a run with the constants %s, but TLC does not"
+                 + " confirm a violation. An ASSUME may be missing; lockstep check may say more.")
+                .formatted(constants));
+      }
     }
     return run.isPresent();
   }
 
-  /**
-   * Checks the configured model, unless that has been done. Most proofs succeed sooner than this
-   * check ends, so it only follows a failed attempt.
-   */
-  private boolean isViolatedInModel() throws InterruptedException {
-    if (uncheckedModel.isEmpty()) {
-      return false;
+  /** Shows an obstacle, and returns whether a proof is still possible. */
+  private boolean onObstacle(CandidateInvariant invariant, Obstacle obstacle)
+      throws SpecException, InterruptedException {
+    show(invariant, Optional.of(obstacle));
+    if (modelStatus == ModelStatus.UNCHECKED && model.poll()) {
+      modelStatus = awaitModel();
     }
-    listener.onProgress("checking the configured model", 0, 0);
-    Optional<List<Map<String, TlaValue>>> run =
-        ConfiguredModel.violation(uncheckedModel.get(), goal);
-    uncheckedModel = Optional.empty();
-    if (run.isEmpty()) {
-      return false;
-    }
-    String unconfirmed =
-        "The configured model violates a goal, but Lockstep could not confirm that run for"
-            + " the module as written. Use lockstep check to see the run.";
-    // The prover ignores fairness, so a run that may be unfair also rules out a proof.
-    return confirmAndReport(small.configured().orElse(Map.of()), run.get(), unconfirmed)
-        || small.unconfirmedViolationNote().isPresent();
+    return modelStatus != ModelStatus.VIOLATED;
   }
 
-  /** Reports a run if TLC confirms it, and otherwise a note. Returns whether it is confirmed. */
-  private boolean confirmAndReport(
-      Map<String, TlaValue> constants, List<Map<String, TlaValue>> run, String defaultNote)
+  /** Completes the check of the configured model after a failed attempt at a proof. */
+  private boolean isViolatedInModel() throws SpecException, InterruptedException {
+    if (modelStatus == ModelStatus.UNCHECKED) {
+      listener.onProgress("checking the configured model", 0, 0);
+      modelStatus = awaitModel();
+    }
+    if (modelStatus == ModelStatus.UNCONFIRMED) {
+      report.note(
+          "The configured model violates a goal, but Lockstep could not confirm that run for"
+              + " the module as written. Use lockstep check to see the run.");
+      modelStatus = ModelStatus.NOTHING_TO_REPORT;
+    }
+    return modelStatus == ModelStatus.VIOLATED;
+  }
+
+  private ModelStatus awaitModel() throws SpecException, InterruptedException {
+    Optional<List<Map<String, TlaValue>>> run = model.violation();
+    if (run.isEmpty()) {
+      return ModelStatus.NOTHING_TO_REPORT;
+    }
+    return confirmAndReport(small.configured().orElse(Map.of()), run.get())
+        ? ModelStatus.VIOLATED
+        : ModelStatus.UNCONFIRMED;
+  }
+
+  /** Reports a run if TLC confirms that it rules out a proof, and returns whether it does. */
+  private boolean confirmAndReport(Map<String, TlaValue> constants, List<Map<String, TlaValue>> run)
       throws InterruptedException {
     SpecChanges changes = small.specChanges();
     Optional<ProofCounterexample> found = small.confirm(constants, run);
+    // The prover ignores fairness, so a run that may be unfair also rules out a proof.
+    Optional<String> unfair = small.unconfirmedViolationNote();
     found.ifPresentOrElse(
-        confirmed -> reportViolation(confirmed, changes),
-        () -> report.note(small.unconfirmedViolationNote().orElse(defaultNote)));
-    return found.isPresent();
+        confirmed -> reportViolation(confirmed, changes), () -> unfair.ifPresent(report::note));
+    return found.isPresent() || unfair.isPresent();
   }
 
   private void reportViolation(ProofCounterexample run, SpecChanges changes) {

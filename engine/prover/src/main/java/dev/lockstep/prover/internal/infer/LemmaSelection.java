@@ -6,6 +6,7 @@ import dev.lockstep.prover.internal.concrete.Expression;
 import dev.lockstep.prover.internal.concrete.State;
 import dev.lockstep.prover.internal.concrete.StateSampler;
 import dev.lockstep.prover.internal.lemma.LemmaSearch;
+import dev.lockstep.tlc.SpecException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -25,6 +25,11 @@ import java.util.function.Predicate;
  * vocabulary is too weak.
  */
 final class LemmaSelection {
+  /** Learns of each obstacle before it is worked on. */
+  interface Listener {
+    /** Returns whether the selection should go on. */
+    boolean onObstacle(Obstacle obstacle) throws SpecException, InterruptedException;
+  }
 
   private static final int MAX_VARIANTS = 6;
   private static final int MAX_FACTS = 6;
@@ -38,7 +43,7 @@ final class LemmaSelection {
   private final ObstacleSearch obstacles;
   private final LemmaSearch lemmas;
   private final SplittableRandom random;
-  private final Consumer<Obstacle> listener;
+  private final Listener listener;
 
   /** The pruned lemmas. They are tried before a new lemma is searched for. */
   private final List<Expression> spare = new ArrayList<>();
@@ -51,7 +56,6 @@ final class LemmaSelection {
 
   private boolean hasFacts;
 
-  /** Creates a selection. The listener learns of each obstacle before it is worked on. */
   LemmaSelection(
       ConcreteSpec spec,
       CandidateInvariant invariant,
@@ -59,7 +63,7 @@ final class LemmaSelection {
       LemmaSearch lemmas,
       int maxObstacles,
       SplittableRandom random,
-      Consumer<Obstacle> listener) {
+      Listener listener) {
     this.spec = spec;
     this.invariant = invariant;
     this.obstacles = obstacles;
@@ -70,7 +74,7 @@ final class LemmaSelection {
   }
 
   /** Strengthens the invariant, and returns the obstacle that could not be excluded, if any. */
-  Optional<Obstacle> strengthen() {
+  Optional<Obstacle> strengthen() throws SpecException, InterruptedException {
     Optional<Obstacle> left = excludeAll(QUICK_SEARCH);
     int prunings = 0;
     int before = -1;
@@ -86,7 +90,7 @@ final class LemmaSelection {
     return left;
   }
 
-  private Optional<Obstacle> excludeAll(int effort) {
+  private Optional<Obstacle> excludeAll(int effort) throws SpecException, InterruptedException {
     for (List<Obstacle> found = obstacles.find(effort);
         !found.isEmpty();
         found = obstacles.find(effort)) {
@@ -101,12 +105,14 @@ final class LemmaSelection {
   }
 
   /** Excludes an obstacle and its variants, and returns the one that remains, if any. */
-  private Optional<Obstacle> excludeWithVariants(Obstacle first) {
+  private Optional<Obstacle> excludeWithVariants(Obstacle first)
+      throws SpecException, InterruptedException {
     Optional<Obstacle> next = Optional.of(first).filter(invariant::allows);
     for (int i = 0; i <= MAX_VARIANTS && next.filter(invariant::concerns).isPresent(); i++) {
       Obstacle obstacle = next.get();
-      listener.accept(obstacle);
-      if (handled++ >= maxObstacles || !excludeOrDropLemma(obstacle)) {
+      if (!listener.onObstacle(obstacle)
+          || handled++ >= maxObstacles
+          || !excludeOrDropLemma(obstacle)) {
         return next;
       }
       next =

@@ -9,7 +9,7 @@ import java.util.List;
  * @param checks the number of times that the prover may fail
  * @param vocabularies the vocabularies to try, in order: false for the small one, true for the rich
  *     one
- * @param checksModel whether the model checker looks for a violation after a failed attempt
+ * @param checksModel whether the model checker also looks for a violation
  */
 record SearchLimits(int obstacles, int checks, List<Boolean> vocabularies, boolean checksModel) {
 
