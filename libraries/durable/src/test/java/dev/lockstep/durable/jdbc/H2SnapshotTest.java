@@ -23,8 +23,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import org.h2.api.Trigger;
-import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
@@ -89,40 +87,6 @@ class H2SnapshotTest {
       assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
           .isEqualTo("" + committed);
       assertConsistent(connection);
-    }
-  }
-
-  @Test
-  @Tag("ci")
-  void a_slow_rollback_does_not_undo_a_later_commit() throws Exception {
-    try (Connection connection = connect("bank");
-        Durable durable = Durable.on(JdbcProxies.source(() -> connect("bank"))).start()) {
-      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
-      createTables(connection);
-      DurableFixture.execute(
-          connection,
-          "CREATE TRIGGER other AFTER UPDATE, ROLLBACK ON account FOR EACH ROW CALL '%s'"
-              .formatted(DepositDuringRollback.class.getName()));
-      connection.setAutoCommit(false);
-      DurableFixture.execute(connection, "UPDATE account SET balance = -1");
-
-      connection.rollback();
-
-      assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
-          .isEqualTo("100");
-    }
-  }
-
-  /** Commits a deposit on another connection, as soon as a rollback has unlocked account 1. */
-  public static final class DepositDuringRollback implements Trigger {
-    @Override
-    public void fire(Connection connection, Object[] oldRow, Object[] newRow) throws SQLException {
-      if (List.of(oldRow).equals(List.of(1, -1))) {
-        String url = "jdbc:h2:" + database(connection).getDatabasePath();
-        try (Connection other = DriverManager.getConnection(url)) {
-          DurableFixture.execute(other, "UPDATE account SET balance = 100 WHERE id = 1");
-        }
-      }
     }
   }
 
@@ -250,11 +214,7 @@ class H2SnapshotTest {
   }
 
   private static MVStore store(Connection connection) {
-    return database(connection).getStore().getMvStore();
-  }
-
-  private static Database database(Connection connection) {
     SessionLocal session = (SessionLocal) ((JdbcConnection) connection).getSession();
-    return session.getDatabase();
+    return session.getDatabase().getStore().getMvStore();
   }
 }

@@ -24,6 +24,7 @@ final class H2Transactions {
    */
   private static final long ANY_COMMIT_NUMBER = 1;
 
+  private final Class<?> spatialIndexType;
   private final Field changedMap;
   private final Field changedKey;
   private final Method getOperationId;
@@ -39,6 +40,7 @@ final class H2Transactions {
   private final Field undoLogs;
   private final Field transactionId;
   private final Field session;
+  private final Method isClosed;
   private final @Nullable Method isLockedByCurrentThread;
   private final Method lastKey;
   private final Field openIds;
@@ -51,6 +53,7 @@ final class H2Transactions {
   private record LateMarker(Method add, Method remove) {}
 
   H2Transactions(H2Reflection classes) throws ReflectiveOperationException {
+    spatialIndexType = classes.type("mvstore.rtree.MVRTreeMap");
     changedMap = classes.field("mvstore.tx.Record", "mapId");
     changedKey = classes.field("mvstore.tx.Record", "key");
     getOperationId = classes.method("value.VersionedValue", "getOperationId");
@@ -76,6 +79,7 @@ final class H2Transactions {
     undoLogs = classes.field("mvstore.tx.TransactionStore", "undoLogs");
     transactionId = classes.field("mvstore.tx.Transaction", "transactionId");
     session = classes.field("mvstore.tx.Transaction", "listener");
+    isClosed = classes.method("engine.SessionLocal", "isClosed");
     isLockedByCurrentThread = classes.optionalMethod("engine.Session", "isLockedByCurrentThread");
     lateMarker = lateMarker(classes);
   }
@@ -155,23 +159,34 @@ final class H2Transactions {
      * thread must be rolling back a change of the given table.
      */
     boolean hasRestoredLastRow(int tableId, Map<?, ?> table) {
-      List<?> all = rollingBack();
-      // A thread that aborts another session does not lock it.
-      List<?> own =
-          all.size() == 1 ? all : all.stream().filter(one -> isOfCurrentThread(one)).toList();
-      if (own.size() != 1) {
-        return false;
+      boolean hasRestored = false;
+      for (Object one : possibleRollbacksOfCurrentThread()) {
+        int id = (Integer) read(transactionId, one);
+        Object record = lastRecord(id);
+        if (record != null && (Integer) read(changedMap, record) == tableId) {
+          if (holdsRow(id, record, table)) {
+            return false;
+          }
+          hasRestored = true;
+        }
       }
-      int id = (Integer) read(transactionId, own.getFirst());
-      Object record = lastRecord(id);
-      return record != null
-          && (Integer) read(changedMap, record) == tableId
-          && !holdsRow(id, record, table);
+      return hasRestored;
+    }
+
+    private List<?> possibleRollbacksOfCurrentThread() {
+      List<?> all = rollingBack();
+      List<?> own = all.stream().filter(one -> isOfCurrentThread(one)).toList();
+      if (own.isEmpty()) {
+        // The thread is aborting another session, or ending a recovered transaction.
+        own = all.stream().filter(one -> !hasOpenSession(one)).toList();
+      }
+      return own.isEmpty() ? all : own;
     }
 
     private @Nullable Object lastRecord(int transaction) {
       Map<?, ?> undoLog = ((Map<?, ?>[]) read(undoLogs, transactions))[transaction];
-      return undoLog.isEmpty() ? null : undoLog.get(call(lastKey, undoLog));
+      Object key = call(lastKey, undoLog);
+      return key == null ? null : undoLog.get(key);
     }
 
     /**
@@ -200,8 +215,17 @@ final class H2Transactions {
 
   /** Returns whether a transaction has the lock of the row that an undo record is for. */
   private boolean holdsRow(int transaction, Object record, Map<?, ?> table) {
+    if (spatialIndexType.isInstance(table)) {
+      // The old key does not find a moved entry. The lock of the table's row protects the entry.
+      return true;
+    }
     Object row = table.get(read(changedKey, record));
     return row != null && transactionId(call(getOperationId, row)) == transaction;
+  }
+
+  private boolean hasOpenSession(Object transaction) {
+    Object owner = read(session, transaction);
+    return isClosed.getDeclaringClass().isInstance(owner) && !(Boolean) call(isClosed, owner);
   }
 
   private boolean isOfCurrentThread(Object transaction) {

@@ -1,0 +1,127 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.DurableFixture.execute;
+import static dev.lockstep.durable.jdbc.DurableFixture.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import org.h2.api.Trigger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests rollbacks in an embedded H2 database that outlast the wait of a snapshot. */
+@Tag("ci")
+@SuppressWarnings("NullAway.Init")
+class H2RollbackTest {
+  /** The actions that run once a rollback has unlocked an account, by the account's id. */
+  private static final Map<Object, JdbcProxies.Callback> AFTER_RESTORE = new ConcurrentHashMap<>();
+
+  @TempDir Path directory;
+  @AutoClose private Connection slow;
+  @AutoClose private Connection other;
+
+  /** Runs the actions of {@link #AFTER_RESTORE}. */
+  public static final class RestoreTrigger implements Trigger {
+    @Override
+    public void fire(Connection connection, Object[] oldRow, Object[] newRow) throws SQLException {
+      JdbcProxies.Callback action = AFTER_RESTORE.remove(oldRow[0]);
+      if (action != null) {
+        try {
+          action.run();
+        } catch (Exception e) {
+          throw new SQLException(e);
+        }
+      }
+    }
+  }
+
+  @BeforeEach
+  void openProtectedFile() throws SQLException {
+    slow = connect();
+    other = connect();
+    Durable.on(JdbcProxies.source(this::connect)).start().close();
+    execute(
+        other,
+        """
+        CREATE TABLE account (id INTEGER PRIMARY KEY, balance INTEGER);
+        INSERT INTO account VALUES (1, 0), (2, 0), (3, 0);
+        CREATE TRIGGER restored AFTER UPDATE, ROLLBACK ON account FOR EACH ROW CALL '%s'
+        """
+            .formatted(RestoreTrigger.class.getName()));
+    slow.setAutoCommit(false);
+  }
+
+  @Test
+  void a_rollback_does_not_undo_a_later_commit() throws SQLException {
+    changeAccountsAndPlanDeposit();
+
+    slow.rollback();
+
+    assertOnlyDepositRemains();
+  }
+
+  @Test
+  void an_abort_during_another_rollback_does_not_undo_a_later_commit() throws SQLException {
+    String abort = "CALL ABORT_SESSION(%s)".formatted(text(slow, "SELECT SESSION_ID()"));
+    changeAccountsAndPlanDeposit();
+    try (Connection second = connect();
+        Connection admin = connect()) {
+      second.setAutoCommit(false);
+      execute(second, "UPDATE account SET balance = -1 WHERE id = 3");
+      AFTER_RESTORE.put(
+          3,
+          () -> {
+            FutureTask<String> task = new FutureTask<>(() -> text(admin, abort));
+            Thread.ofPlatform().start(task);
+            task.get();
+          });
+
+      second.rollback();
+    }
+
+    assertOnlyDepositRemains();
+  }
+
+  @Test
+  void a_rollback_restores_a_moved_entry_of_a_spatial_index() throws SQLException {
+    String insert =
+        "INSERT INTO place SELECT X, 'POINT(' || X || ' ' || X || ')' FROM SYSTEM_RANGE";
+    execute(other, "CREATE TABLE place (id INTEGER PRIMARY KEY, point GEOMETRY)");
+    execute(other, "CREATE SPATIAL INDEX ON place (point)");
+    execute(other, insert + "(0, 29)");
+    execute(slow, "UPDATE place SET point = 'POINT(500 500)' WHERE id = 0");
+    // These rows split the page of the moved entry.
+    execute(slow, insert + "(100, 199)");
+    changeAccountsAndPlanDeposit();
+
+    slow.rollback();
+
+    assertOnlyDepositRemains();
+    assertThat(text(other, "SELECT COUNT(*) FROM place WHERE point && 'POINT(0 0)'"))
+        .isEqualTo("1");
+  }
+
+  private void changeAccountsAndPlanDeposit() throws SQLException {
+    execute(slow, "UPDATE account SET balance = -1 WHERE id <= 2");
+    AFTER_RESTORE.put(2, () -> execute(other, "UPDATE account SET balance = 100 WHERE id = 2"));
+  }
+
+  private void assertOnlyDepositRemains() throws SQLException {
+    // This statement fails if a row is still locked.
+    execute(other, "SELECT * FROM account FOR UPDATE NOWAIT");
+    assertThat(text(other, "SELECT SUM(balance) FROM account")).isEqualTo("100");
+  }
+
+  private Connection connect() throws SQLException {
+    return DriverManager.getConnection("jdbc:h2:" + directory.resolve("bank"));
+  }
+}
