@@ -9,13 +9,17 @@ import dev.lockstep.prover.internal.run.ObligationRunner;
 import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.prover.internal.solver.SmtSolver;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.value.TlaValue;
+import dev.lockstep.waiting.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -242,6 +246,26 @@ final class InferenceRunTest {
 
     assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.VIOLATED);
     assertThat(output).hasContent("[150]");
+  }
+
+  @Test
+  @Tag("ci")
+  void the_configured_model_is_checked_before_anything_waits_for_its_result() throws Exception {
+    Files.writeString(
+        folder.resolve("My.tla"), "---- MODULE My ----\nEXTENDS Naturals\n" + COUNTERS + "====\n");
+    SpecSource spec =
+        new SpecSource("My", List.of(folder), "My.cfg", "INIT Init NEXT Next CONSTANT N = 150");
+    InferenceGoal goal =
+        InferenceGoal.of(
+            ModuleTrees.parse("My", List.of(folder), Map.of()),
+            Configuration.of(spec),
+            List.of("Safe"));
+
+    try (ConfiguredModel model = new ConfiguredModel(spec, goal)) {
+      Waiting.until(model::poll);
+
+      assertThat(model.violation().orElseThrow()).hasSize(1 + 120 + 7);
+    }
   }
 
   @Test
