@@ -92,6 +92,24 @@ class H2RollbackTest {
   }
 
   @Test
+  void a_prepared_transaction_is_rolled_back_during_an_abort() throws SQLException {
+    String abort = "CALL ABORT_SESSION(%s)".formatted(text(slow, "SELECT SESSION_ID()"));
+    execute(slow, "UPDATE account SET balance = -1 WHERE id = 1");
+    try (Connection prepared = connect();
+        Connection admin = connect()) {
+      prepared.setAutoCommit(false);
+      execute(prepared, "UPDATE account SET balance = -7 WHERE id = 3; PREPARE COMMIT p");
+      AFTER_RESTORE.put(
+          1, () -> execute(other, "INSERT INTO account VALUES (4, 0); ROLLBACK TRANSACTION p"));
+
+      execute(admin, abort);
+
+      execute(other, "UPDATE account SET balance = balance + 100 WHERE id = 3");
+      assertOnlyDepositRemains();
+    }
+  }
+
+  @Test
   void a_rollback_restores_a_moved_entry_of_a_spatial_index() throws SQLException {
     String insert =
         "INSERT INTO place SELECT X, 'POINT(' || X || ' ' || X || ')' FROM SYSTEM_RANGE";

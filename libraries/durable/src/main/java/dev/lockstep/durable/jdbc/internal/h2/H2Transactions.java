@@ -31,6 +31,7 @@ final class H2Transactions {
   private final Method getTransactionId;
   private final Method getTransaction;
   private final Method getStatus;
+  private final Method getPreparedName;
   private final Field ownerId;
   private final Method getOpenTransactions;
   private final Method commit;
@@ -61,6 +62,7 @@ final class H2Transactions {
         classes.method("mvstore.tx.TransactionStore", "getTransactionId", long.class);
     getTransaction = classes.method("mvstore.tx.TransactionStore", "getTransaction", int.class);
     getStatus = classes.method("mvstore.tx.Transaction", "getStatus");
+    getPreparedName = classes.method("mvstore.tx.Transaction", "getName");
     ownerId = classes.field("mvstore.tx.Transaction", "ownerId");
     Class<?> transaction = classes.type("mvstore.tx.Transaction");
     getOpenTransactions = classes.method("mvstore.tx.TransactionStore", "getOpenTransactions");
@@ -177,8 +179,11 @@ final class H2Transactions {
       List<?> all = rollingBack();
       List<?> own = all.stream().filter(one -> isOfCurrentThread(one)).toList();
       if (own.isEmpty()) {
-        // The thread is aborting another session, or ending a recovered transaction.
-        own = all.stream().filter(one -> !hasOpenSession(one)).toList();
+        // The thread is aborting another session, or ending its prepared transaction.
+        own =
+            all.stream()
+                .filter(one -> !hasOpenSession(one) || call(getPreparedName, one) != null)
+                .toList();
       }
       return own.isEmpty() ? all : own;
     }
