@@ -1,73 +1,94 @@
 package dev.lockstep.prover.internal.infer;
 
-import dev.lockstep.prover.internal.run.ProverThreadPool;
+import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 
 /**
  * Checks the goal in the model that the user's configuration describes. The model checker finds
- * violations that are too deep or too rare for the samples of reachable states. It runs on a thread
- * of its own, beside the search for lemmas. Only one thread may use this class.
+ * violations that are too deep or too rare for the samples of reachable states. This class is not
+ * thread-safe.
+ *
+ * <p>The model may be infinite, so short checks alternate with the search for lemmas. A check on
+ * another thread could take the memory that this search needs.
+ *
+ * <p>The caller must confirm a violating run, because the configuration may replace definitions of
+ * the spec.
  */
-final class ConfiguredModel implements AutoCloseable {
+final class ConfiguredModel {
+  /** A check that is due once the inference has run for some time. */
+  private record ScheduledCheck(Duration due, Duration budget) {}
 
-  /** A limit on the number of states is not enough, because the states may grow without end. */
-  private static final ModelChecker.Options LIMITS =
-      ModelChecker.Options.deterministic()
-          .withFingerprintBytes(1 << 25)
-          .withMaxStates(2_000_000)
-          .withBudget(Duration.ofSeconds(20));
+  private static final Duration MAX_BUDGET = Duration.ofSeconds(20);
 
-  /** Many proofs succeed within this time, and a check would only slow them down. */
-  private static final Duration START_DELAY = Duration.ofSeconds(2);
+  private static final List<ScheduledCheck> SCHEDULE =
+      List.of(
+          new ScheduledCheck(Duration.ofSeconds(4), Duration.ofSeconds(2)),
+          new ScheduledCheck(Duration.ofSeconds(16), Duration.ofSeconds(5)),
+          new ScheduledCheck(Duration.ofSeconds(60), MAX_BUDGET));
 
-  private final long createdNanos = System.nanoTime();
-  private final ProverThreadPool worker = new ProverThreadPool(1);
-  private final FutureTask<Optional<List<Map<String, TlaValue>>>> check;
-  private boolean isStarted;
+  /** An attempt at a proof may fail at once, and the user should not wait long for that answer. */
+  private static final long MAX_STATES_AFTER_FAILURE = 2_000_000;
 
-  ConfiguredModel(SpecSource spec, InferenceGoal goal) {
-    this.check = new FutureTask<>(() -> search(spec, goal));
+  private static final ModelChecker.Options OPTIONS =
+      ModelChecker.Options.deterministic().withFingerprintBytes(1 << 25);
+
+  private final SpecSource spec;
+  private final InferenceGoal goal;
+  private final ProofRun.Listener listener;
+  private final Deque<ScheduledCheck> scheduled = new ArrayDeque<>(SCHEDULE);
+  private boolean isDueAfterFailure = true;
+
+  ConfiguredModel(SpecSource spec, InferenceGoal goal, ProofRun.Listener listener) {
+    this.spec = spec;
+    this.goal = goal;
+    this.listener = listener;
   }
 
-  /** Starts the check if it is due, and returns whether it has ended. */
-  boolean poll() {
-    if (System.nanoTime() - createdNanos >= START_DELAY.toNanos()) {
-      start();
-    }
-    return check.isDone();
+  /** Returns the states of a violating run, if a check is due at this time and finds one. */
+  List<Map<String, TlaValue>> checkIfDue(Duration elapsed) throws InterruptedException {
+    return scheduled.isEmpty() || elapsed.compareTo(scheduled.getFirst().due()) < 0
+        ? List.of()
+        : check(OPTIONS.withBudget(scheduled.removeFirst().budget()));
   }
 
   /**
-   * Waits for the check, and returns the states of a run that violates the goal in the model. The
-   * caller must confirm the run, because the configuration may replace definitions of the spec.
+   * Returns the states of a violating run, if the check after the first failed attempt finds one.
    */
-  Optional<List<Map<String, TlaValue>>> violation() throws SpecException, InterruptedException {
-    start();
-    return ProverThreadPool.await(check);
-  }
-
-  private void start() {
-    if (!isStarted) {
-      isStarted = true;
-      worker.execute(check);
+  List<Map<String, TlaValue>> checkAfterFailure() throws InterruptedException {
+    if (!isDueAfterFailure) {
+      return List.of();
     }
+    isDueAfterFailure = false;
+    return check(OPTIONS.withBudget(MAX_BUDGET).withMaxStates(MAX_STATES_AFTER_FAILURE));
   }
 
-  @Override
-  public void close() {
-    worker.close();
+  private List<Map<String, TlaValue>> check(ModelChecker.Options limits)
+      throws InterruptedException {
+    Optional<ModelChecker.Result> result = search(limits);
+    if (result.isPresent() && result.get().verdict() == Verdict.INCONCLUSIVE) {
+      isDueAfterFailure &= result.get().generated() < MAX_STATES_AFTER_FAILURE;
+      return List.of();
+    }
+    scheduled.clear();
+    isDueAfterFailure = false;
+    return result.stream()
+        .flatMap(one -> one.trace().stream())
+        .map(ModelChecker.TraceStep::state)
+        .toList();
   }
 
-  private static Optional<List<Map<String, TlaValue>>> search(SpecSource spec, InferenceGoal goal)
+  private Optional<ModelChecker.Result> search(ModelChecker.Options limits)
       throws InterruptedException {
     try {
       Configuration config =
@@ -78,11 +99,8 @@ final class ConfiguredModel implements AutoCloseable {
       }
       SpecSource model =
           new SpecSource(spec.module(), spec.directories(), spec.configName(), config.text());
-      List<Map<String, TlaValue>> run =
-          ModelChecker.check(model, LIMITS).trace().stream()
-              .map(ModelChecker.TraceStep::state)
-              .toList();
-      return run.isEmpty() ? Optional.empty() : Optional.of(run);
+      listener.onProgress("checking the configured model", 0, 0);
+      return Optional.of(ModelChecker.check(model, limits));
     } catch (SpecException cannotBeChecked) {
       // A proof needs neither values for all constants nor a spec that TLC can evaluate.
       return Optional.empty();

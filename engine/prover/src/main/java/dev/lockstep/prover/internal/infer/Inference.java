@@ -28,6 +28,7 @@ import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,16 +64,6 @@ final class Inference {
   /** The number of entries of {@link #SIZES} that are tried with the small vocabulary. */
   private static final int SMALL_SIZES = 4;
 
-  /** What is known about the goal in the configured model. */
-  private enum ModelStatus {
-    UNCHECKED,
-    /** The check has found no violation, or its result has been reported. */
-    NOTHING_TO_REPORT,
-    /** The model has a violating run, which may not be a run of the module as written. */
-    UNCONFIRMED,
-    VIOLATED
-  }
-
   private final ModuleTree module;
   private final InferenceGoal goal;
   private final List<ModuleTree.Statement> assumptions;
@@ -86,7 +77,14 @@ final class Inference {
   private final List<Property> goals;
   private final ReachableStates reachable;
   private final ConfiguredModel model;
-  private ModelStatus modelStatus;
+  private final long startNanos = System.nanoTime();
+
+  /** Whether the configured model has shown that no proof exists. */
+  private boolean isRefuted;
+
+  /** Whether the model has a violating run that TLC did not confirm, and that no note mentions. */
+  private boolean hasUnconfirmedRun;
+
   private int checks;
 
   /** Reads the spec and the goal. It throws {@code TranslationException} if the prover would. */
@@ -104,7 +102,6 @@ final class Inference {
     InferenceGoal asked = InferenceGoal.of(module, config, source.invariants());
     this.goal = catalogProof(source).map(one -> asked.withAssumptionsOf(one, module)).orElse(asked);
     this.limits = limits;
-    this.modelStatus = limits.checksModel() ? ModelStatus.UNCHECKED : ModelStatus.NOTHING_TO_REPORT;
     this.checker = checker;
     this.report = report;
     this.listener = listener;
@@ -127,7 +124,7 @@ final class Inference {
             .map(claim -> Property.goal(claim, spec))
             .toList();
     this.reachable = new ReachableStates(spec, random);
-    this.model = new ConfiguredModel(source.spec(), goal);
+    this.model = new ConfiguredModel(source.spec(), goal, listener);
   }
 
   /** Returns the catalog's proof of a protocol, if there is one. Only its assumptions are used. */
@@ -142,12 +139,6 @@ final class Inference {
 
   /** Runs the inference, and leaves its results in the report. */
   void run(BooleanSupplier isStopped) throws SpecException, InterruptedException {
-    try (model) {
-      search(isStopped);
-    }
-  }
-
-  private void search(BooleanSupplier isStopped) throws SpecException, InterruptedException {
     listener.onProgress("exploring small instances", 0, 0);
     if (!exploreInstances()) {
       return;
@@ -196,7 +187,7 @@ final class Inference {
         }
         quick &= learnt && checks < QUICK_CHECKS;
       }
-      if (modelStatus == ModelStatus.VIOLATED) {
+      if (isRefuted) {
         return;
       }
       listener.onProgress("exploring small instances further", 0, 0);
@@ -247,37 +238,35 @@ final class Inference {
 
   /** Shows an obstacle, and returns whether a proof is still possible. */
   private boolean onObstacle(CandidateInvariant invariant, Obstacle obstacle)
-      throws SpecException, InterruptedException {
-    show(invariant, Optional.of(obstacle));
-    if (modelStatus == ModelStatus.UNCHECKED && model.poll()) {
-      modelStatus = awaitModel();
+      throws InterruptedException {
+    if (limits.checksModel()) {
+      confirmRunOfModel(model.checkIfDue(Duration.ofNanos(System.nanoTime() - startNanos)));
     }
-    return modelStatus != ModelStatus.VIOLATED;
+    if (!isRefuted) {
+      show(invariant, Optional.of(obstacle));
+    }
+    return !isRefuted;
   }
 
-  /** Completes the check of the configured model after a failed attempt at a proof. */
-  private boolean isViolatedInModel() throws SpecException, InterruptedException {
-    if (modelStatus == ModelStatus.UNCHECKED) {
-      listener.onProgress("checking the configured model", 0, 0);
-      modelStatus = awaitModel();
+  /** Checks the configured model after a failed attempt at a proof. */
+  private boolean isViolatedInModel() throws InterruptedException {
+    if (limits.checksModel()) {
+      confirmRunOfModel(model.checkAfterFailure());
     }
-    if (modelStatus == ModelStatus.UNCONFIRMED) {
+    if (hasUnconfirmedRun) {
       report.note(
           "The configured model violates a goal, but Lockstep could not confirm that run for"
               + " the module as written. Use lockstep check to see the run.");
-      modelStatus = ModelStatus.NOTHING_TO_REPORT;
+      hasUnconfirmedRun = false;
     }
-    return modelStatus == ModelStatus.VIOLATED;
+    return isRefuted;
   }
 
-  private ModelStatus awaitModel() throws SpecException, InterruptedException {
-    Optional<List<Map<String, TlaValue>>> run = model.violation();
-    if (run.isEmpty()) {
-      return ModelStatus.NOTHING_TO_REPORT;
+  private void confirmRunOfModel(List<Map<String, TlaValue>> run) throws InterruptedException {
+    if (!run.isEmpty()) {
+      isRefuted = confirmAndReport(small.configured().orElse(Map.of()), run);
+      hasUnconfirmedRun = !isRefuted;
     }
-    return confirmAndReport(small.configured().orElse(Map.of()), run.get())
-        ? ModelStatus.VIOLATED
-        : ModelStatus.UNCONFIRMED;
   }
 
   /** Reports a run if TLC confirms that it rules out a proof, and returns whether it does. */
@@ -287,9 +276,13 @@ final class Inference {
     Optional<ProofCounterexample> found = small.confirm(constants, run);
     // The prover ignores fairness, so a run that may be unfair also rules out a proof.
     Optional<String> unfair = small.unconfirmedViolationNote();
+    if (found.isEmpty() && unfair.isEmpty()) {
+      return false;
+    }
+    report.discardProof();
     found.ifPresentOrElse(
         confirmed -> reportViolation(confirmed, changes), () -> unfair.ifPresent(report::note));
-    return found.isPresent() || unfair.isPresent();
+    return true;
   }
 
   private void reportViolation(ProofCounterexample run, SpecChanges changes) {

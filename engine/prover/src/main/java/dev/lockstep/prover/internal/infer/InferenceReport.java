@@ -36,6 +36,12 @@ final class InferenceReport {
 
   synchronized void setViolation(ProofCounterexample run) {
     violation = Optional.of(run);
+  }
+
+  /**
+   * Forgets the lemmas and the advice, which would mislead once it is clear that no proof exists.
+   */
+  synchronized void discardProof() {
     hints = List.of();
     lemmas = List.of();
     open = Optional.empty();

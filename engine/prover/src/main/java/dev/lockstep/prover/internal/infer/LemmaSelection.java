@@ -6,7 +6,6 @@ import dev.lockstep.prover.internal.concrete.Expression;
 import dev.lockstep.prover.internal.concrete.State;
 import dev.lockstep.prover.internal.concrete.StateSampler;
 import dev.lockstep.prover.internal.lemma.LemmaSearch;
-import dev.lockstep.tlc.SpecException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -28,7 +27,7 @@ final class LemmaSelection {
   /** Learns of each obstacle before it is worked on. */
   interface Listener {
     /** Returns whether the selection should go on. */
-    boolean onObstacle(Obstacle obstacle) throws SpecException, InterruptedException;
+    boolean onObstacle(Obstacle obstacle) throws InterruptedException;
   }
 
   private static final int MAX_VARIANTS = 6;
@@ -74,7 +73,7 @@ final class LemmaSelection {
   }
 
   /** Strengthens the invariant, and returns the obstacle that could not be excluded, if any. */
-  Optional<Obstacle> strengthen() throws SpecException, InterruptedException {
+  Optional<Obstacle> strengthen() throws InterruptedException {
     Optional<Obstacle> left = excludeAll(QUICK_SEARCH);
     int prunings = 0;
     int before = -1;
@@ -90,7 +89,7 @@ final class LemmaSelection {
     return left;
   }
 
-  private Optional<Obstacle> excludeAll(int effort) throws SpecException, InterruptedException {
+  private Optional<Obstacle> excludeAll(int effort) throws InterruptedException {
     for (List<Obstacle> found = obstacles.find(effort);
         !found.isEmpty();
         found = obstacles.find(effort)) {
@@ -105,8 +104,7 @@ final class LemmaSelection {
   }
 
   /** Excludes an obstacle and its variants, and returns the one that remains, if any. */
-  private Optional<Obstacle> excludeWithVariants(Obstacle first)
-      throws SpecException, InterruptedException {
+  private Optional<Obstacle> excludeWithVariants(Obstacle first) throws InterruptedException {
     Optional<Obstacle> next = Optional.of(first).filter(invariant::allows);
     for (int i = 0; i <= MAX_VARIANTS && next.filter(invariant::concerns).isPresent(); i++) {
       Obstacle obstacle = next.get();

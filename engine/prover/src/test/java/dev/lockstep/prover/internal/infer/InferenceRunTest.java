@@ -14,10 +14,10 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.value.TlaValue;
-import dev.lockstep.waiting.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -249,8 +249,7 @@ final class InferenceRunTest {
   }
 
   @Test
-  @Tag("ci")
-  void the_configured_model_is_checked_before_anything_waits_for_its_result() throws Exception {
+  void the_configured_model_is_checked_once_the_search_has_taken_a_while() throws Exception {
     Files.writeString(
         folder.resolve("My.tla"), "---- MODULE My ----\nEXTENDS Naturals\n" + COUNTERS + "====\n");
     SpecSource spec =
@@ -261,11 +260,17 @@ final class InferenceRunTest {
             Configuration.of(spec),
             List.of("Safe"));
 
-    try (ConfiguredModel model = new ConfiguredModel(spec, goal)) {
-      Waiting.until(model::poll);
+    ConfiguredModel model = new ConfiguredModel(spec, goal, (activity, done, all) -> {});
 
-      assertThat(model.violation().orElseThrow()).hasSize(1 + 120 + 7);
+    assertThat(model.checkIfDue(Duration.ofSeconds(1))).isEmpty();
+    // A slow machine may need the longest of the three checks. After a result, no check is
+    // repeated.
+    List<Object> states = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      states.addAll(model.checkIfDue(Duration.ofMinutes(1)));
     }
+    assertThat(states).hasSize(1 + 120 + 7);
+    assertThat(model.checkAfterFailure()).isEmpty();
   }
 
   @Test
