@@ -6,6 +6,7 @@ import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,6 +16,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -23,11 +25,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RootReference;
+import org.h2.mvstore.tx.TransactionStore;
 import org.h2.tools.Server;
 import org.h2.value.VersionedValue;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +92,43 @@ class H2SnapshotTest {
           .isEqualTo("" + committed);
       assertConsistent(connection);
     }
+  }
+
+  @Test
+  void a_file_is_protected_after_a_crash_during_a_commit() throws Exception {
+    try (Connection connection = connect("bank")) {
+      createTables(connection);
+      connection.setAutoCommit(false);
+      DurableFixture.execute(connection, "UPDATE account SET balance = 1");
+      markAsCommitted(session(connection));
+      store(connection).commit();
+      store(connection).executeFilestoreOperation(this::copyFile);
+      DurableFixture.execute(connection, "SHUTDOWN IMMEDIATELY");
+    }
+    try (Connection copy = connect("copy")) {
+      List<String> warnings = new ArrayList<>();
+
+      assertThat(H2File.of(copy, /* isOnDisk= */ true, warnings::add)).isNotNull();
+
+      assertThat(warnings).isEmpty();
+      assertThat(DurableFixture.text(copy, "SELECT SUM(balance) FROM account"))
+          .isEqualTo("" + ACCOUNTS);
+    }
+  }
+
+  /** Performs the step after which recovery must complete a commit. */
+  private static void markAsCommitted(SessionLocal session) throws ReflectiveOperationException {
+    Method mark =
+        Stream.of(TransactionStore.class.getDeclaredMethods())
+            .filter(method -> method.getName().equals("markUndoLogAsCommitted"))
+            .findFirst()
+            .orElseThrow();
+    mark.setAccessible(true);
+    // Since version 2.5, H2 also takes the number of the commit.
+    Object[] arguments = {session.getTransaction().getId(), 1L};
+    mark.invoke(
+        session.getDatabase().getStore().getTransactionStore(),
+        Arrays.copyOf(arguments, mark.getParameterCount()));
   }
 
   @Test
@@ -214,7 +255,10 @@ class H2SnapshotTest {
   }
 
   private static MVStore store(Connection connection) {
-    SessionLocal session = (SessionLocal) ((JdbcConnection) connection).getSession();
-    return session.getDatabase().getStore().getMvStore();
+    return session(connection).getDatabase().getStore().getMvStore();
+  }
+
+  private static SessionLocal session(Connection connection) {
+    return (SessionLocal) ((JdbcConnection) connection).getSession();
   }
 }

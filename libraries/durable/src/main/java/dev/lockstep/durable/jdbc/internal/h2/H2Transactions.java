@@ -109,7 +109,10 @@ final class H2Transactions {
     void completeRecoveredCommits() {
       for (Object one : (List<?>) call(getOpenTransactions, transactions)) {
         if (read(ownerId, one).equals(NO_SESSION) && isCommitting(one)) {
-          run(commit, transactions, one, true);
+          // Older versions of H2 complete the commit, but leave the transaction open.
+          if (lastRecord((Integer) read(transactionId, one)) != null) {
+            run(commit, transactions, one, true);
+          }
           run(endTransaction, transactions, one, true);
         }
       }
