@@ -46,20 +46,23 @@ final class ConfiguredModel {
   private final SpecSource spec;
   private final InferenceGoal goal;
   private final ProofRun.Listener listener;
-  private final Deque<ScheduledCheck> scheduled = new ArrayDeque<>(SCHEDULE);
-  private boolean isDueAfterFailure = true;
+  private final Deque<ScheduledCheck> scheduled;
+  private boolean isDueAfterFailure;
 
-  ConfiguredModel(SpecSource spec, InferenceGoal goal, ProofRun.Listener listener) {
+  ConfiguredModel(
+      SpecSource spec, InferenceGoal goal, SearchLimits limits, ProofRun.Listener listener) {
     this.spec = spec;
     this.goal = goal;
     this.listener = listener;
+    this.scheduled = new ArrayDeque<>(limits.checksModel() ? SCHEDULE : List.of());
+    this.isDueAfterFailure = limits.checksModel();
   }
 
   /** Returns the states of a violating run, if a check is due at this time and finds one. */
   List<Map<String, TlaValue>> checkIfDue(Duration elapsed) throws InterruptedException {
     return scheduled.isEmpty() || elapsed.compareTo(scheduled.getFirst().due()) < 0
         ? List.of()
-        : check(OPTIONS.withBudget(scheduled.removeFirst().budget()));
+        : check(OPTIONS, scheduled.removeFirst().budget());
   }
 
   /**
@@ -70,19 +73,24 @@ final class ConfiguredModel {
       return List.of();
     }
     isDueAfterFailure = false;
-    return check(OPTIONS.withBudget(MAX_BUDGET).withMaxStates(MAX_STATES_AFTER_FAILURE));
+    return check(OPTIONS.withMaxStates(MAX_STATES_AFTER_FAILURE), MAX_BUDGET);
   }
 
-  private List<Map<String, TlaValue>> check(ModelChecker.Options limits)
+  private List<Map<String, TlaValue>> check(ModelChecker.Options options, Duration budget)
       throws InterruptedException {
-    Optional<ModelChecker.Result> result = search(limits);
+    Optional<ModelChecker.Result> result = search(options.withBudget(budget));
     if (result.isPresent() && result.get().verdict() == Verdict.INCONCLUSIVE) {
-      isDueAfterFailure &= result.get().generated() < MAX_STATES_AFTER_FAILURE;
-      return List.of();
+      boolean hasManyStates = result.get().generated() >= MAX_STATES_AFTER_FAILURE;
+      // Once the longest budget has run out, another check would get no further.
+      if (hasManyStates || budget.compareTo(MAX_BUDGET) < 0) {
+        isDueAfterFailure &= !hasManyStates;
+        return List.of();
+      }
     }
     scheduled.clear();
     isDueAfterFailure = false;
     return result.stream()
+        .filter(one -> one.verdict() != Verdict.INCONCLUSIVE)
         .flatMap(one -> one.trace().stream())
         .map(ModelChecker.TraceStep::state)
         .toList();

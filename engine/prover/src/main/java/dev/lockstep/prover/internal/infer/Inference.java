@@ -82,9 +82,6 @@ final class Inference {
   /** Whether the configured model has shown that no proof exists. */
   private boolean isRefuted;
 
-  /** Whether the model has a violating run that TLC did not confirm, and that no note mentions. */
-  private boolean hasUnconfirmedRun;
-
   private int checks;
 
   /** Reads the spec and the goal. It throws {@code TranslationException} if the prover would. */
@@ -124,7 +121,7 @@ final class Inference {
             .map(claim -> Property.goal(claim, spec))
             .toList();
     this.reachable = new ReachableStates(spec, random);
-    this.model = new ConfiguredModel(source.spec(), goal, listener);
+    this.model = new ConfiguredModel(source.spec(), goal, limits, listener);
   }
 
   /** Returns the catalog's proof of a protocol, if there is one. Only its assumptions are used. */
@@ -239,9 +236,7 @@ final class Inference {
   /** Shows an obstacle, and returns whether a proof is still possible. */
   private boolean onObstacle(CandidateInvariant invariant, Obstacle obstacle)
       throws InterruptedException {
-    if (limits.checksModel()) {
-      confirmRunOfModel(model.checkIfDue(Duration.ofNanos(System.nanoTime() - startNanos)));
-    }
+    confirmRunOfModel(model.checkIfDue(Duration.ofNanos(System.nanoTime() - startNanos)));
     if (!isRefuted) {
       show(invariant, Optional.of(obstacle));
     }
@@ -250,22 +245,18 @@ final class Inference {
 
   /** Checks the configured model after a failed attempt at a proof. */
   private boolean isViolatedInModel() throws InterruptedException {
-    if (limits.checksModel()) {
-      confirmRunOfModel(model.checkAfterFailure());
-    }
-    if (hasUnconfirmedRun) {
-      report.note(
-          "The configured model violates a goal, but Lockstep could not confirm that run for"
-              + " the module as written. Use lockstep check to see the run.");
-      hasUnconfirmedRun = false;
-    }
+    confirmRunOfModel(model.checkAfterFailure());
     return isRefuted;
   }
 
   private void confirmRunOfModel(List<Map<String, TlaValue>> run) throws InterruptedException {
     if (!run.isEmpty()) {
       isRefuted = confirmAndReport(small.configured().orElse(Map.of()), run);
-      hasUnconfirmedRun = !isRefuted;
+      if (!isRefuted) {
+        report.noteIfInconclusive(
+            "The configured model violates a goal, but Lockstep could not confirm that run for"
+                + " the module as written. Use lockstep check to see the run.");
+      }
     }
   }
 

@@ -18,6 +18,7 @@ final class InferenceReport {
   private Optional<ProofCounterexample> open = Optional.empty();
   private List<String> hints = List.of();
   private final List<String> notes = new ArrayList<>();
+  private final List<String> notesIfInconclusive = new ArrayList<>();
 
   synchronized void setGoals(List<String> names) {
     goals = names;
@@ -57,11 +58,17 @@ final class InferenceReport {
     notes.add(sentence);
   }
 
+  /** Adds a note that a later proof or violation makes irrelevant. */
+  synchronized void noteIfInconclusive(String sentence) {
+    notesIfInconclusive.add(sentence);
+  }
+
   /** Returns the result. Only the prover's verdict on the written module can make it hold. */
   synchronized InferenceResult result(Duration elapsed) {
     boolean proved = checked.filter(one -> one.result().verdict() == Verdict.HOLDS).isPresent();
     Verdict verdict =
         violation.isPresent() ? Verdict.VIOLATED : proved ? Verdict.HOLDS : Verdict.INCONCLUSIVE;
+    List<String> doubts = verdict == Verdict.INCONCLUSIVE ? notesIfInconclusive : List.of();
     return new InferenceResult(
         verdict,
         goals,
@@ -69,7 +76,7 @@ final class InferenceReport {
         checked,
         violation,
         open,
-        Stream.concat(notes.stream(), hints.stream()).toList(),
+        Stream.of(doubts, notes, hints).flatMap(List::stream).toList(),
         elapsed);
   }
 }

@@ -260,7 +260,8 @@ final class InferenceRunTest {
             Configuration.of(spec),
             List.of("Safe"));
 
-    ConfiguredModel model = new ConfiguredModel(spec, goal, (activity, done, all) -> {});
+    ConfiguredModel model =
+        new ConfiguredModel(spec, goal, SearchLimits.FULL, (activity, done, all) -> {});
 
     assertThat(model.checkIfDue(Duration.ofSeconds(1))).isEmpty();
     // A slow machine may need the longest of the three checks. After a result, no check is
