@@ -3,22 +3,26 @@ package dev.lockstep.durable.jdbc;
 import static dev.lockstep.durable.jdbc.DurableFixture.execute;
 import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import org.h2.api.Trigger;
-import org.junit.jupiter.api.AutoClose;
+import org.h2.tools.Server;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests rollbacks in an embedded H2 database that outlast the wait of a snapshot. */
+/** Tests rollbacks in an H2 file that outlast the wait of a snapshot. */
 @Tag("ci")
 @SuppressWarnings("NullAway.Init")
 class H2RollbackTest {
@@ -26,8 +30,9 @@ class H2RollbackTest {
   private static final Map<Object, JdbcProxies.Callback> AFTER_RESTORE = new ConcurrentHashMap<>();
 
   @TempDir Path directory;
-  @AutoClose private Connection slow;
-  @AutoClose private Connection other;
+  private String url;
+  private Connection slow;
+  private Connection other;
 
   /** Runs the actions of {@link #AFTER_RESTORE}. */
   public static final class RestoreTrigger implements Trigger {
@@ -46,6 +51,17 @@ class H2RollbackTest {
 
   @BeforeEach
   void openProtectedFile() throws SQLException {
+    url = "jdbc:h2:" + directory.resolve("bank");
+    createAccounts();
+  }
+
+  @AfterEach
+  void closeConnections() throws SQLException {
+    slow.close();
+    other.close();
+  }
+
+  private void createAccounts() throws SQLException {
     slow = connect();
     other = connect();
     Durable.on(JdbcProxies.source(this::connect)).start().close();
@@ -71,7 +87,7 @@ class H2RollbackTest {
 
   @Test
   void an_abort_during_another_rollback_does_not_undo_a_later_commit() throws SQLException {
-    String abort = "CALL ABORT_SESSION(%s)".formatted(text(slow, "SELECT SESSION_ID()"));
+    String abort = abortStatement(slow);
     changeAccountsAndPlanDeposit();
     try (Connection second = connect();
         Connection admin = connect()) {
@@ -92,8 +108,70 @@ class H2RollbackTest {
   }
 
   @Test
+  void an_abort_during_another_abort_restores_each_row_once() throws SQLException {
+    String abortSlow = abortStatement(slow);
+    changeAccountsAndPlanDeposit();
+    try (Connection second = connect();
+        Connection admin = connect();
+        Connection secondAdmin = connect()) {
+      second.setAutoCommit(false);
+      execute(second, "UPDATE account SET balance = -1 WHERE id = 3");
+      AFTER_RESTORE.put(3, () -> execute(secondAdmin, abortSlow));
+      execute(admin, abortStatement(second));
+    }
+    assertOnlyDepositRemains();
+  }
+
+  @Test
+  void a_crash_during_a_stalled_rollback_keeps_a_later_commit() throws SQLException {
+    assertCrashKeepsDeposit("bank");
+  }
+
+  @Test
+  void a_server_protects_its_file_if_the_url_asks_for_it() throws SQLException {
+    Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
+    try {
+      url =
+          "jdbc:h2:tcp://localhost:%d/%s".formatted(server.getPort(), directory.resolve("served"));
+      assertThat(startupWarnings()).singleElement().asString().contains("PROTECT_FILE");
+      try (Connection client = connect()) {
+        assertThatExceptionOfType(SQLException.class)
+            .isThrownBy(() -> H2Protection.install(client))
+            .withMessageContaining("the server's class path");
+        execute(
+            client,
+            "CREATE ALIAS PROTECT_FILE FOR 'dev.lockstep.durable.jdbc.H2Protection.install'");
+      }
+      url += ";INIT=CALL PUBLIC.PROTECT_FILE()";
+      assertThat(startupWarnings()).isEmpty();
+
+      closeConnections();
+      createAccounts();
+      assertCrashKeepsDeposit("served");
+      closeConnections();
+    } finally {
+      server.stop();
+    }
+  }
+
+  private void assertCrashKeepsDeposit(String database) throws SQLException {
+    execute(slow, "UPDATE account SET balance = -1 WHERE id <= 2");
+    AFTER_RESTORE.put(
+        2,
+        () -> {
+          execute(other, "UPDATE account SET balance = 100 WHERE id = 2");
+          Files.copy(directory.resolve(database + ".mv.db"), directory.resolve("crashed.mv.db"));
+        });
+    slow.rollback();
+    try (Connection recovered =
+        DriverManager.getConnection("jdbc:h2:" + directory.resolve("crashed"))) {
+      assertThat(text(recovered, "SELECT SUM(balance) FROM account")).isEqualTo("100");
+    }
+  }
+
+  @Test
   void a_prepared_transaction_is_rolled_back_during_an_abort() throws SQLException {
-    String abort = "CALL ABORT_SESSION(%s)".formatted(text(slow, "SELECT SESSION_ID()"));
+    String abort = abortStatement(slow);
     execute(slow, "UPDATE account SET balance = -1 WHERE id = 1");
     try (Connection prepared = connect();
         Connection admin = connect()) {
@@ -139,7 +217,17 @@ class H2RollbackTest {
     assertThat(text(other, "SELECT SUM(balance) FROM account")).isEqualTo("100");
   }
 
+  private static String abortStatement(Connection connection) throws SQLException {
+    return "CALL ABORT_SESSION(%s)".formatted(text(connection, "SELECT SESSION_ID()"));
+  }
+
+  private List<String> startupWarnings() {
+    try (Durable durable = Durable.on(JdbcProxies.source(this::connect)).start()) {
+      return durable.store().connections().setup().warnings();
+    }
+  }
+
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection("jdbc:h2:" + directory.resolve("bank"));
+    return DriverManager.getConnection(url);
   }
 }

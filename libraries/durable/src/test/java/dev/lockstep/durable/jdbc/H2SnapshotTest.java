@@ -6,6 +6,7 @@ import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,8 +89,7 @@ class H2SnapshotTest {
         committed += writer.get();
       }
       assertThat(committed).isPositive();
-      assertThat(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"))
-          .isEqualTo("" + committed);
+      assertThat(totalBalance(connection)).isEqualTo(committed);
       assertConsistent(connection);
     }
   }
@@ -111,9 +111,52 @@ class H2SnapshotTest {
       assertThat(H2File.of(copy, /* isOnDisk= */ true, warnings::add)).isNotNull();
 
       assertThat(warnings).isEmpty();
-      assertThat(DurableFixture.text(copy, "SELECT SUM(balance) FROM account"))
-          .isEqualTo("" + ACCOUNTS);
+      assertThat(totalBalance(copy)).isEqualTo(ACCOUNTS);
     }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_crash_during_a_stalled_commit_keeps_a_later_commit() throws Exception {
+    try (Connection stalled = connect("bank");
+        Connection other = connect("bank");
+        ExecutorService threads = Executors.newFixedThreadPool(2)) {
+      H2Protection.install(stalled);
+      createTables(stalled);
+      stalled.setAutoCommit(false);
+      DurableFixture.execute(stalled, "UPDATE account SET balance = 1");
+      Object transaction = session(stalled).getTransaction();
+      Field hasWaiters = transaction.getClass().getDeclaredField("notificationRequested");
+      hasWaiters.setAccessible(true);
+      hasWaiters.set(transaction, true);
+
+      Future<Boolean> commit;
+      Future<Boolean> laterCommit;
+      // Since version 2.5, H2 takes this monitor after a commit is visible and before it is marked.
+      synchronized (transaction) {
+        commit = threads.submit(() -> stalled.createStatement().execute("COMMIT"));
+        Waiting.until(() -> totalBalance(other) == ACCOUNTS);
+        laterCommit =
+            threads.submit(
+                () -> {
+                  DurableFixture.execute(
+                      other, "UPDATE account SET balance = 2 WHERE id = 2; CHECKPOINT");
+                  store(other).executeFilestoreOperation(this::copyFile);
+                  return true;
+                });
+        Waiting.injectDelay(Duration.ofMillis(1500));
+      }
+      commit.get();
+      laterCommit.get();
+    }
+    try (Connection copy = connect("copy")) {
+      H2Protection.install(copy);
+      assertThat(totalBalance(copy)).isEqualTo(ACCOUNTS + 1);
+    }
+  }
+
+  private static int totalBalance(Connection connection) throws SQLException {
+    return Integer.parseInt(DurableFixture.text(connection, "SELECT SUM(balance) FROM account"));
   }
 
   /** Performs the step after which recovery must complete a commit. */

@@ -148,6 +148,9 @@ public record DatabaseSetup(
                 + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
                 + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
       }
+      if (file != null && isRemote && !connection.isReadOnly()) {
+        H2File.checkServer(statement, warnings::add);
+      }
       H2File own =
           file != null && !isRemote && !connection.isReadOnly()
               ? H2File.of(connection, /* isOnDisk= */ !survives, warnings::add)

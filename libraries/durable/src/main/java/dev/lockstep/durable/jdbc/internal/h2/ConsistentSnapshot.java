@@ -1,7 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +27,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>A transaction is committing. H2 2.6 makes a commit visible before it marks the undo log,
  *       and does not complete a marked commit during recovery.
  * </ul>
+ *
+ * <p>If a thread stalls in one of the first two situations, the snapshot invalidates its undo
+ * record.
  */
 final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
-  /** The longest wait for one such situation to end, during which no other commit can return. */
+  /** The longest wait for commits and rollbacks, during which no other commit can return. */
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
@@ -38,6 +40,9 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
    * that transaction may then be waiting for this snapshot, or be taking it.
    */
   private static final long SHORT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** The longest wait for a transaction to remove a stale undo record by itself. */
+  private static final long STALE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final long PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
@@ -53,11 +58,6 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   /** The transactions that an earlier snapshot has waited for in vain. */
   private List<?> overdue = List.of();
-
-  /**
-   * The times in nanoseconds since which this snapshot has waited for undo logs to be recoverable.
-   */
-  private final IdentityHashMap<Map<?, ?>, Long> unrecoverableSince = new IdentityHashMap<>();
 
   private long startNanos;
   private long transactionWaitNanos;
@@ -86,7 +86,6 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     transactionWaitNanos = MAX_WAIT_NANOS;
     order.clear();
     position = 0;
-    unrecoverableSince.clear();
     rollbacks.beforeSnapshot();
     removeOwnMarker = transactions.markOwnCommit();
     try {
@@ -141,6 +140,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   }
 
   private boolean tryLockUndoLog(Map<?, ?> undoLog) {
+    long sinceNanos = System.nanoTime();
     while (true) {
       Object root = h2.tryLock(undoLog);
       if (root == null) {
@@ -153,23 +153,34 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         return false;
       } else {
         locked.add(undoLog);
-        if (!mustWaitForUndoLog(undoLog)) {
+        if (h2.isLockedByCurrentThread(root)) {
+          // This thread is in the middle of changing the log, and H2 allows no nested change.
+          return true;
+        }
+        long waitedNanos = System.nanoTime() - sinceNanos;
+        H2Transactions.StaleRecord stale = transactions.staleRecord(undoLog, this::openMap);
+        if (stale == null && !mustWaitForCommitMarker(undoLog, waitedNanos)) {
           return true;
         }
         // The transaction will mark its commit, or find the table locked and remove its record.
         h2.cancelLock(locked.removeLast(), root);
+        if (stale != null && waitedNanos >= STALE_WAIT_NANOS) {
+          unlockAll();
+          transactions.invalidate(stale);
+          return false;
+        }
       }
       pause();
     }
   }
 
-  private boolean mustWaitForUndoLog(Map<?, ?> undoLog) {
-    if (undoLog.isEmpty() || transactions.isRecoverable(undoLog, this::openMap)) {
-      unrecoverableSince.remove(undoLog);
-      return false;
-    }
-    long now = System.nanoTime();
-    return now - unrecoverableSince.computeIfAbsent(undoLog, log -> now) < MAX_WAIT_NANOS;
+  /**
+   * Another thread needs no table to mark its commit, so this wait has no limit. The exception is a
+   * thread that commits the prepared transaction of another session, and would wait for itself.
+   */
+  private boolean mustWaitForCommitMarker(Map<?, ?> undoLog, long waitedNanos) {
+    return transactions.lacksCommitMarker(undoLog)
+        && (waitedNanos < MAX_WAIT_NANOS || !H2Transactions.isCurrentThreadMarkingCommit());
   }
 
   private boolean mustWaitForTransaction() {

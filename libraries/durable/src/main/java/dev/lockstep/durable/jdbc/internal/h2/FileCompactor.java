@@ -3,9 +3,11 @@ package dev.lockstep.durable.jdbc.internal.h2;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 
+import dev.lockstep.durable.jdbc.internal.DurableLogger;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,7 @@ final class FileCompactor {
   private static final int MAX_MOVED_BYTES = 2 << 20;
 
   private final H2Internals h2;
+  private final AtomicBoolean hasLoggedFailure = new AtomicBoolean();
   private final AtomicLong compactedAt = new AtomicLong();
   private final Method getCurrentVersion;
   private final Method executeFilestoreOperation;
@@ -117,6 +120,9 @@ final class FileCompactor {
       }
     } catch (RuntimeException e) {
       // The cause may be transient, such as an interrupt. The next commit reports a full disk.
+      if (!hasLoggedFailure.getAndSet(true)) {
+        DurableLogger.error("the H2 file could not be compacted; the library will try again", e);
+      }
     }
   }
 }

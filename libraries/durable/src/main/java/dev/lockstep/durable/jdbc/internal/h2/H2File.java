@@ -2,7 +2,9 @@ package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** The file of an H2 database that is embedded in this process. This class is thread-safe. */
 public final class H2File {
   private static final int NEWEST_MINOR_VERSION = 6;
+  private static final String PROTECTED_VARIABLE = "@LOCKSTEP_FILE_PROTECTED";
+  private static final String SERVER_ADVICE =
+      "Put lockstep-durable on the server's class path, run CREATE ALIAS PROTECT_FILE FOR"
+          + " 'dev.lockstep.durable.jdbc.H2Protection.install' once, and add"
+          + " ;INIT=CALL PUBLIC.PROTECT_FILE() to the URL";
 
   private final H2Internals h2;
   private final boolean isProtected;
@@ -43,15 +50,52 @@ public final class H2File {
       }
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
       if (isOnDisk) {
-        warnings.accept(
-            "a crash may leave part of a transaction in the H2 file, because the library cannot"
-                + " access H2's store ("
-                + e
-                + "). Use H2 2.1 to 2.6 with a pool that supports Connection.unwrap, and allow the"
-                + " library to change final fields");
+        warnings.accept(unprotectedMessage(e));
       }
     }
     return file;
+  }
+
+  /** Protects the file of a connection, and records that in a variable of its session. */
+  public static void protectOnRequest(Connection connection) throws SQLException {
+    Object database;
+    try {
+      H2Internals h2 =
+          new H2Internals(new H2Reflection(connectionType(connection).getClassLoader()));
+      requireKnownVersion(connection.getMetaData());
+      database = h2.database(connection);
+      if (database != null) {
+        MapRegistry.install(h2, database);
+      }
+    } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
+      throw new SQLException(unprotectedMessage(e), e);
+    }
+    if (database == null) {
+      throw new SQLException("a client cannot protect the file of an H2 server. " + SERVER_ADVICE);
+    }
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET " + PROTECTED_VARIABLE + " = TRUE");
+    }
+  }
+
+  /** Gives a warning unless the server of a connection has protected its file. */
+  public static void checkServer(Statement statement, Consumer<String> warnings)
+      throws SQLException {
+    try (ResultSet row = statement.executeQuery("SELECT " + PROTECTED_VARIABLE)) {
+      if (!row.next() || !row.getBoolean(1)) {
+        warnings.accept(
+            "a crash of the H2 server may leave part of a transaction in its file. "
+                + SERVER_ADVICE);
+      }
+    }
+  }
+
+  private static String unprotectedMessage(Exception cause) {
+    return "a crash may leave part of a transaction in the H2 file, because the library cannot"
+        + " access H2's store ("
+        + cause
+        + "). Use H2 2.1 to 2.6 with a pool that supports Connection.unwrap, and allow the"
+        + " library to change final fields";
   }
 
   /** A newer H2 may call methods that {@link MapRegistry} does not forward, and lose tables. */
@@ -92,7 +136,7 @@ public final class H2File {
         if (database != null) {
           MapRegistry.install(h2, database);
         }
-      } catch (IllegalAccessException | RuntimeException e) {
+      } catch (RuntimeException e) {
         // H2 wraps its own errors, for example if the database has been closed.
         throw e.getCause() instanceof SQLException own
             ? own

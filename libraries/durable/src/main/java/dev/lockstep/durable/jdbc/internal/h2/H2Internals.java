@@ -3,13 +3,17 @@ package dev.lockstep.durable.jdbc.internal.h2;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.write;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +39,7 @@ final class H2Internals {
   private final Field storeLock;
   private final Field unsavedMemory;
   private final Method needStore;
+  private final Field keyType;
   private final Method getValueType;
   private final Method isClosed;
   private final Method getRoot;
@@ -43,6 +48,7 @@ final class H2Internals {
   private final Method unlockRoot;
   private final Method tryLock;
   private final Method needFlush;
+  private final Method isLockedByCurrentThread;
   private final H2Transactions transactions;
   private final Map<?, ?> closedMap;
 
@@ -63,6 +69,7 @@ final class H2Internals {
     needStore = classes.method("mvstore.MVStore", "needStore");
 
     Class<?> root = classes.type("mvstore.RootReference");
+    keyType = classes.field("mvstore.MVMap", "keyType");
     getValueType = classes.method("mvstore.MVMap", "getValueType");
     isClosed = classes.method("mvstore.MVMap", "isClosed");
     getRoot = classes.method("mvstore.MVMap", "getRoot");
@@ -70,6 +77,7 @@ final class H2Internals {
     compareAndSetRoot = classes.method("mvstore.MVMap", "compareAndSetRoot", root, root);
     unlockRoot = classes.method("mvstore.MVMap", "unlockRoot");
     tryLock = classes.method("mvstore.RootReference", "tryLock", int.class);
+    isLockedByCurrentThread = classes.method("mvstore.RootReference", "isLockedByCurrentThread");
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
 
@@ -114,8 +122,8 @@ final class H2Internals {
   }
 
   /** Returns the lock that a store holds while it writes to its file. */
-  Lock storeLock(Object store) {
-    return (Lock) read(storeLock, store);
+  ReentrantLock storeLock(Object store) {
+    return (ReentrantLock) read(storeLock, store);
   }
 
   /** Returns the maps of a store by their ids. */
@@ -124,17 +132,30 @@ final class H2Internals {
     return (Map<Integer, Map<?, ?>>) read(maps, store);
   }
 
-  void replaceMaps(Object store, MapRegistry replacement) throws IllegalAccessException {
-    maps.set(store, replacement);
+  void replaceMaps(Object store, MapRegistry replacement) {
+    write(maps, store, replacement);
   }
 
   /** Resets the count of unsaved bytes. While it is high, changes wait for the store's lock. */
   void resetUnsavedMemory(Object store) {
-    try {
-      unsavedMemory.setInt(store, 0);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
+    write(unsavedMemory, store, 0);
+  }
+
+  /** Makes each search of a map pass its key to an observer, on the thread that searches. */
+  void observeSearches(Map<?, ?> map, Consumer<Object> observer) {
+    Object original = read(keyType, map);
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("binarySearch")) {
+            observer.accept(arguments[0]);
+          }
+          return call(method, original, arguments);
+        };
+    Class<?> type = keyType.getType();
+    write(
+        keyType,
+        map,
+        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
   boolean isUndoLog(Map<?, ?> map) {
@@ -149,6 +170,10 @@ final class H2Internals {
   @Nullable Object tryLock(Map<?, ?> map) {
     Object root = call(getRoot, map);
     return call(tryLock, root, 1) == null ? null : root;
+  }
+
+  boolean isLockedByCurrentThread(Object root) {
+    return (Boolean) call(isLockedByCurrentThread, root);
   }
 
   void unlock(Map<?, ?> map) {

@@ -38,6 +38,9 @@ record H2Reflection(ClassLoader loader) {
       return method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
       // H2 handles its own exceptions by their types.
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
       throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
@@ -46,6 +49,14 @@ record H2Reflection(ClassLoader loader) {
 
   static void run(Method method, Object target, Object... arguments) {
     Object unused = call(method, target, arguments);
+  }
+
+  static void write(Field field, Object target, Object value) {
+    try {
+      field.set(target, value);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   static Object read(Field field, Object target) {

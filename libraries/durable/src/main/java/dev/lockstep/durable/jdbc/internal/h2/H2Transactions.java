@@ -4,6 +4,7 @@ import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** The members of H2 that manage transactions and their undo logs. This class is thread-safe. */
 final class H2Transactions {
   private static final Integer NO_SESSION = 0;
+  private static final int NO_MAP = -1;
+  private static final String MARK_METHOD = "markUndoLogAsCommitted";
 
   /**
    * Recovery completes commits in the order of their numbers, but each changes only its own rows.
@@ -27,11 +30,11 @@ final class H2Transactions {
   private final Class<?> spatialIndexType;
   private final Field changedMap;
   private final Field changedKey;
+  private final Object emptyRecord;
   private final Method getOperationId;
   private final Method getTransactionId;
   private final Method getTransaction;
   private final Method getStatus;
-  private final Method getPreparedName;
   private final Field ownerId;
   private final Method getOpenTransactions;
   private final Method commit;
@@ -41,7 +44,6 @@ final class H2Transactions {
   private final Field undoLogs;
   private final Field transactionId;
   private final Field session;
-  private final Method isClosed;
   private final @Nullable Method isLockedByCurrentThread;
   private final Method lastKey;
   private final Field openIds;
@@ -53,16 +55,27 @@ final class H2Transactions {
    */
   private record LateMarker(Method add, Method remove) {}
 
+  /**
+   * An undo record for a row that its transaction does not hold. Either the change of the row has
+   * failed, or a rollback has restored the row. The transaction is about to remove the record.
+   */
+  record StaleRecord(Map<?, ?> undoLog, Object key, Object record) {}
+
   H2Transactions(H2Reflection classes) throws ReflectiveOperationException {
     spatialIndexType = classes.type("mvstore.rtree.MVRTreeMap");
     changedMap = classes.field("mvstore.tx.Record", "mapId");
     changedKey = classes.field("mvstore.tx.Record", "key");
+    Constructor<?> newRecord =
+        changedMap
+            .getDeclaringClass()
+            .getDeclaredConstructor(int.class, Object.class, classes.type("value.VersionedValue"));
+    newRecord.setAccessible(true);
+    emptyRecord = newRecord.newInstance(NO_MAP, null, null);
     getOperationId = classes.method("value.VersionedValue", "getOperationId");
     getTransactionId =
         classes.method("mvstore.tx.TransactionStore", "getTransactionId", long.class);
     getTransaction = classes.method("mvstore.tx.TransactionStore", "getTransaction", int.class);
     getStatus = classes.method("mvstore.tx.Transaction", "getStatus");
-    getPreparedName = classes.method("mvstore.tx.Transaction", "getName");
     ownerId = classes.field("mvstore.tx.Transaction", "ownerId");
     Class<?> transaction = classes.type("mvstore.tx.Transaction");
     getOpenTransactions = classes.method("mvstore.tx.TransactionStore", "getOpenTransactions");
@@ -81,7 +94,6 @@ final class H2Transactions {
     undoLogs = classes.field("mvstore.tx.TransactionStore", "undoLogs");
     transactionId = classes.field("mvstore.tx.Transaction", "transactionId");
     session = classes.field("mvstore.tx.Transaction", "listener");
-    isClosed = classes.method("engine.SessionLocal", "isClosed");
     isLockedByCurrentThread = classes.optionalMethod("engine.Session", "isLockedByCurrentThread");
     lateMarker = lateMarker(classes);
   }
@@ -89,12 +101,18 @@ final class H2Transactions {
   private static @Nullable LateMarker lateMarker(H2Reflection classes)
       throws ReflectiveOperationException {
     String type = "mvstore.tx.TransactionStore";
-    if (classes.optionalMethod(type, "markUndoLogAsCommitted", int.class) != null) {
+    if (classes.optionalMethod(type, MARK_METHOD, int.class) != null) {
       return null;
     }
     return new LateMarker(
-        classes.method(type, "markUndoLogAsCommitted", int.class, long.class),
+        classes.method(type, MARK_METHOD, int.class, long.class),
         classes.method(type, "removeUndoLogRecord", int.class));
+  }
+
+  /** Returns whether H2 has interrupted the marking of a commit to call the current method. */
+  static boolean isCurrentThreadMarkingCommit() {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals(MARK_METHOD)));
   }
 
   /** The transactions of one open database. */
@@ -138,57 +156,64 @@ final class H2Transactions {
           .toList();
     }
 
+    boolean isRollingBack(int id) {
+      Object transaction = call(getTransaction, transactions, id);
+      return transaction != null && rollbackStatuses.contains(call(getStatus, transaction));
+    }
+
+    /** Returns the id of the transaction that the key of an undo record belongs to. */
+    int ownerOf(Object undoKey) {
+      return transactionId(undoKey);
+    }
+
+    /** Returns whether a locked undo log lacks the marker of a commit that may be visible. */
+    boolean lacksCommitMarker(Map<?, ?> undoLog) {
+      Object key = lateMarker == null ? null : call(lastKey, undoLog);
+      return key != null
+          && isCommitting(call(getTransaction, transactions, transactionId(key)))
+          && isForRow(Objects.requireNonNull(undoLog.get(key)));
+    }
+
     /**
-     * Returns whether recovery would handle a locked undo log correctly. Its last record must mark
-     * a commit, or be for a row that no other transaction can have changed.
+     * Returns the last record of an undo log if it is stale, or else null. The log and all tables
+     * must be locked.
      *
-     * @param undoLog a log that is not empty
      * @param openMaps returns the map with an id, or null if it has been dropped
      */
-    boolean isRecoverable(Map<?, ?> undoLog, IntFunction<@Nullable Map<?, ?>> openMaps) {
-      Object operation = call(lastKey, undoLog);
-      Object record = Objects.requireNonNull(undoLog.get(operation));
-      if (isCommitMarker(record)) {
-        return true;
+    @Nullable StaleRecord staleRecord(
+        Map<?, ?> undoLog, IntFunction<@Nullable Map<?, ?>> openMaps) {
+      Object key = call(lastKey, undoLog);
+      // Others may already change the rows of a committing transaction, which still needs its log.
+      if (key == null || isCommitting(call(getTransaction, transactions, transactionId(key)))) {
+        return null;
       }
-      int id = transactionId(operation);
-      if (lateMarker != null && isCommitting(call(getTransaction, transactions, id))) {
-        return false;
-      }
+      Object record = Objects.requireNonNull(undoLog.get(key));
       Map<?, ?> table = openMaps.apply((Integer) read(changedMap, record));
-      return table == null || holdsRow(id, record, table);
+      return table == null || holdsRow(transactionId(key), record, table)
+          ? null
+          : new StaleRecord(undoLog, key, record);
     }
 
     /**
-     * Returns whether the current thread has already restored the row of its last undo record. The
-     * thread must be rolling back a change of the given table.
+     * Replaces a stale record with one for no table, which a rollback and recovery skip. The record
+     * must keep its place, because its transaction will still remove it. The current thread must
+     * not have locked any map.
      */
-    boolean hasRestoredLastRow(int tableId, Map<?, ?> table) {
-      boolean hasRestored = false;
-      for (Object one : possibleRollbacksOfCurrentThread()) {
-        int id = (Integer) read(transactionId, one);
-        Object record = lastRecord(id);
-        if (record != null && (Integer) read(changedMap, record) == tableId) {
-          if (holdsRow(id, record, table)) {
-            return false;
-          }
-          hasRestored = true;
-        }
+    @SuppressWarnings("unchecked")
+    void invalidate(StaleRecord stale) {
+      try {
+        ((Map<Object, Object>) stale.undoLog()).replace(stale.key(), stale.record(), emptyRecord);
+      } catch (UnsupportedOperationException e) {
+        // The key has another record by now. H2 can compare records only by their identity.
       }
-      return hasRestored;
     }
 
-    private List<?> possibleRollbacksOfCurrentThread() {
-      List<?> all = rollingBack();
-      List<?> own = all.stream().filter(one -> isOfCurrentThread(one)).toList();
-      if (own.isEmpty()) {
-        // The thread is aborting another session, or ending its prepared transaction.
-        own =
-            all.stream()
-                .filter(one -> !hasOpenSession(one) || call(getPreparedName, one) != null)
-                .toList();
-      }
-      return own.isEmpty() ? all : own;
+    /** Returns whether a transaction's last undo record is for a row that it holds in a table. */
+    boolean holdsLastRow(int transaction, int tableId, Map<?, ?> table) {
+      Object record = lastRecord(transaction);
+      return record != null
+          && (Integer) read(changedMap, record) == tableId
+          && holdsRow(transaction, record, table);
     }
 
     private @Nullable Object lastRecord(int transaction) {
@@ -210,7 +235,7 @@ final class H2Transactions {
           if (isCommitting(one) && isOfCurrentThread(one)) {
             int id = (Integer) read(transactionId, one);
             Object last = lastRecord(id);
-            if (last != null && !isCommitMarker(last)) {
+            if (last != null && isForRow(last)) {
               run(marker.add(), transactions, id, ANY_COMMIT_NUMBER);
               return () -> run(marker.remove(), transactions, id);
             }
@@ -231,11 +256,6 @@ final class H2Transactions {
     return row != null && transactionId(call(getOperationId, row)) == transaction;
   }
 
-  private boolean hasOpenSession(Object transaction) {
-    Object owner = read(session, transaction);
-    return isClosed.getDeclaringClass().isInstance(owner) && !(Boolean) call(isClosed, owner);
-  }
-
   private boolean isOfCurrentThread(Object transaction) {
     Object owner = read(session, transaction);
     if (isLockedByCurrentThread == null) {
@@ -250,8 +270,9 @@ final class H2Transactions {
     return transaction != null && call(getStatus, transaction).equals(committedStatus);
   }
 
-  private boolean isCommitMarker(Object record) {
-    return (Integer) read(changedMap, record) < 0;
+  /** Returns false for the marker of a commit, and for an invalidated record. */
+  private boolean isForRow(Object record) {
+    return (Integer) read(changedMap, record) >= 0;
   }
 
   private int transactionId(Object operation) {

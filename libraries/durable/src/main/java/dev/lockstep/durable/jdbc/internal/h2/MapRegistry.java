@@ -21,17 +21,19 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
   private final Map<Integer, Map<?, ?>> original;
   private final Lock storeLock;
   private final ConsistentSnapshot snapshot;
+  private final RollbackThreads threads;
   private final RollbackGuard rollbacks;
 
   private MapRegistry(H2Internals h2, Object store, H2Transactions.Store transactions) {
     this.original = h2.maps(store);
     this.storeLock = h2.storeLock(store);
-    this.rollbacks = new RollbackGuard(transactions, h2.closedMap());
+    this.threads = new RollbackThreads(h2, transactions, h2.storeLock(store));
+    this.rollbacks = new RollbackGuard(transactions, threads, h2.closedMap());
     this.snapshot = new ConsistentSnapshot(h2, store, original, transactions, rollbacks);
   }
 
   /** Installs a registry in the store of a database, unless the store already has one. */
-  static void install(H2Internals h2, Object database) throws IllegalAccessException {
+  static void install(H2Internals h2, Object database) {
     Object store = h2.store(database);
     if (isInstalled(h2, store)) {
       return;
@@ -42,7 +44,9 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
       if (!isInstalled(h2, store)) {
         H2Transactions.Store transactions = h2.transactions(database);
         transactions.completeRecoveredCommits();
-        h2.replaceMaps(store, new MapRegistry(h2, store, transactions));
+        MapRegistry registry = new MapRegistry(h2, store, transactions);
+        h2.replaceMaps(store, registry);
+        registry.original.values().forEach(registry.threads::observe);
       }
     } finally {
       storeLock.unlock();
@@ -82,6 +86,7 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
     // snapshot is complete.
     storeLock.lock();
     try {
+      threads.observe(map);
       return original.putIfAbsent(id, map);
     } finally {
       storeLock.unlock();

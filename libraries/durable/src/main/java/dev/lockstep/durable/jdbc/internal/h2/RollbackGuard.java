@@ -1,6 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Keeps a rollback from restoring a row twice. This class is thread-safe.
@@ -18,13 +19,15 @@ final class RollbackGuard {
   private static final int LOOKUP_DEPTH = 2;
 
   private final H2Transactions.Store transactions;
+  private final RollbackThreads threads;
   private final Map<?, ?> closedMap;
 
   /** Whether a snapshot may have disturbed a rollback. Otherwise, lookups need no check. */
   private volatile boolean isActive;
 
-  RollbackGuard(H2Transactions.Store transactions, Map<?, ?> closedMap) {
+  RollbackGuard(H2Transactions.Store transactions, RollbackThreads threads, Map<?, ?> closedMap) {
     this.transactions = transactions;
+    this.threads = threads;
     this.closedMap = closedMap;
   }
 
@@ -38,10 +41,14 @@ final class RollbackGuard {
 
   /** Returns the map that H2 should use when it looks up a table. */
   Map<?, ?> lookUp(int id, Map<?, ?> table) {
-    return isActive
-            && !transactions.rollingBack().isEmpty()
+    if (!isActive) {
+      return table;
+    }
+    Optional<Integer> transaction = threads.transactionOfCurrentThread();
+    // Reading the undo log looks up tables too, so the caller must be tested first.
+    return transaction.isPresent()
             && isCalledByRollback()
-            && transactions.hasRestoredLastRow(id, table)
+            && !transactions.holdsLastRow(transaction.get(), id, table)
         ? closedMap
         : table;
   }
