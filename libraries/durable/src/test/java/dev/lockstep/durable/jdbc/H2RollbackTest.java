@@ -128,6 +128,15 @@ class H2RollbackTest {
   }
 
   @Test
+  void a_stalled_rollback_does_not_block_a_commit_if_its_undo_log_is_not_cached()
+      throws SQLException {
+    execute(other, "INSERT INTO account SELECT -X, 0 FROM SYSTEM_RANGE(1, 94)");
+    execute(
+        other, "ALTER TABLE account ADD filler VARCHAR DEFAULT SPACE(100000); SET CACHE_SIZE 1024");
+    assertCrashKeepsDeposit("bank");
+  }
+
+  @Test
   void a_server_protects_its_file_if_the_url_asks_for_it() throws SQLException {
     Server server = Server.createTcpServer("-tcpPort", "0", "-ifNotExists").start();
     try {
@@ -156,6 +165,7 @@ class H2RollbackTest {
 
   private void assertCrashKeepsDeposit(String database) throws SQLException {
     execute(slow, "UPDATE account SET balance = -1 WHERE id <= 2");
+    execute(other, "CHECKPOINT");
     AFTER_RESTORE.put(
         2,
         () -> {

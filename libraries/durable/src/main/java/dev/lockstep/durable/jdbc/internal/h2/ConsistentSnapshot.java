@@ -158,15 +158,17 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
           return true;
         }
         long waitedNanos = System.nanoTime() - sinceNanos;
-        H2Transactions.StaleRecord stale = transactions.staleRecord(undoLog, this::openMap);
-        if (stale == null && !mustWaitForCommitMarker(undoLog, waitedNanos)) {
+        Object staleKey = transactions.staleKey(undoLog, this::openMap);
+        if (staleKey == null && !mustWaitForCommitMarker(undoLog, waitedNanos)) {
           return true;
         }
+        Object rootPage = h2.rootPage(undoLog);
         // The transaction will mark its commit, or find the table locked and remove its record.
         h2.cancelLock(locked.removeLast(), root);
-        if (stale != null && waitedNanos >= STALE_WAIT_NANOS) {
+        if (staleKey != null && waitedNanos >= STALE_WAIT_NANOS) {
           unlockAll();
-          transactions.invalidate(stale);
+          // The record must keep its place, because its transaction may still remove it.
+          h2.replaceIfUnchanged(undoLog, rootPage, staleKey, transactions.emptyRecord());
           return false;
         }
       }
@@ -175,12 +177,14 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   }
 
   /**
-   * Another thread needs no table to mark its commit, so this wait has no limit. The exception is a
-   * thread that commits the prepared transaction of another session, and would wait for itself.
+   * Another thread needs no table to mark its commit, so this wait has no limit. There are two
+   * exceptions: a commit waits for a store that is closing, and a thread that commits the prepared
+   * transaction of another session would wait for itself.
    */
   private boolean mustWaitForCommitMarker(Map<?, ?> undoLog, long waitedNanos) {
     return transactions.lacksCommitMarker(undoLog)
-        && (waitedNanos < MAX_WAIT_NANOS || !H2Transactions.isCurrentThreadMarkingCommit());
+        && (waitedNanos < MAX_WAIT_NANOS
+            || (h2.isOpen(store) && !H2Transactions.isCurrentThreadMarkingCommit()));
   }
 
   private boolean mustWaitForTransaction() {

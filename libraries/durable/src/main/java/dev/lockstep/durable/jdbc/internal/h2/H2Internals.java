@@ -5,6 +5,7 @@ import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.write;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -39,6 +40,7 @@ final class H2Internals {
   private final Field storeLock;
   private final Field unsavedMemory;
   private final Method needStore;
+  private final Method isOpen;
   private final Field keyType;
   private final Method getValueType;
   private final Method isClosed;
@@ -47,6 +49,9 @@ final class H2Internals {
   private final Method compareAndSetRoot;
   private final Method unlockRoot;
   private final Method tryLock;
+  private final Field rootPage;
+  private final Method operate;
+  private final Constructor<?> putIfEqual;
   private final Method needFlush;
   private final Method isLockedByCurrentThread;
   private final H2Transactions transactions;
@@ -66,6 +71,7 @@ final class H2Internals {
     maps = classes.field("mvstore.MVStore", "maps");
     storeLock = classes.field("mvstore.MVStore", "storeLock");
     unsavedMemory = classes.field("mvstore.MVStore", "unsavedMemory");
+    isOpen = classes.method("mvstore.MVStore", "isOpen");
     needStore = classes.method("mvstore.MVStore", "needStore");
 
     Class<?> root = classes.type("mvstore.RootReference");
@@ -78,6 +84,11 @@ final class H2Internals {
     unlockRoot = classes.method("mvstore.MVMap", "unlockRoot");
     tryLock = classes.method("mvstore.RootReference", "tryLock", int.class);
     isLockedByCurrentThread = classes.method("mvstore.RootReference", "isLockedByCurrentThread");
+    rootPage = classes.field("mvstore.RootReference", "root");
+    Class<?> decisionMaker = classes.type("mvstore.MVMap$DecisionMaker");
+    operate = classes.method("mvstore.MVMap", "operate", Object.class, Object.class, decisionMaker);
+    putIfEqual =
+        classes.constructor("mvstore.MVMap$EqualsDecisionMaker", keyType.getType(), Object.class);
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
 
@@ -121,6 +132,11 @@ final class H2Internals {
     return (Boolean) call(needStore, store);
   }
 
+  /** Returns false once a store has begun to close. */
+  boolean isOpen(Object store) {
+    return (Boolean) call(isOpen, store);
+  }
+
   /** Returns the lock that a store holds while it writes to its file. */
   ReentrantLock storeLock(Object store) {
     return (ReentrantLock) read(storeLock, store);
@@ -151,11 +167,32 @@ final class H2Internals {
           }
           return call(method, original, arguments);
         };
+    write(keyType, map, dataType(handler));
+  }
+
+  /** Returns the top page of a map's tree, which a change replaces but a lock does not. */
+  Object rootPage(Map<?, ?> map) {
+    return read(rootPage, call(getRoot, map));
+  }
+
+  /**
+   * Replaces the value of a key if the map still has the given root page. {@code Map.replace} is no
+   * alternative, because H2 cannot compare undo records. The current thread must not have locked
+   * any map.
+   */
+  void replaceIfUnchanged(Map<?, ?> map, Object expectedRootPage, Object key, Object value) {
+    Object comparator =
+        dataType((proxy, method, arguments) -> rootPage(map) == expectedRootPage ? 0 : 1);
+    try {
+      run(operate, map, key, value, putIfEqual.newInstance(comparator, new Object()));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private Object dataType(InvocationHandler handler) {
     Class<?> type = keyType.getType();
-    write(
-        keyType,
-        map,
-        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
   }
 
   boolean isUndoLog(Map<?, ?> map) {

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -25,6 +26,13 @@ record H2Reflection(ClassLoader loader) {
     } catch (ReflectiveOperationException otherVersion) {
       return null;
     }
+  }
+
+  Constructor<?> constructor(String type, Class<?>... parameters)
+      throws ReflectiveOperationException {
+    Constructor<?> constructor = type(type).getDeclaredConstructor(parameters);
+    constructor.setAccessible(true);
+    return constructor;
   }
 
   Field field(String type, String name) throws ReflectiveOperationException {

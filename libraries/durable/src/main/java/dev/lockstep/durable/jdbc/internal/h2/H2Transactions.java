@@ -4,7 +4,6 @@ import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -31,6 +30,7 @@ final class H2Transactions {
   private final Field changedMap;
   private final Field changedKey;
   private final Object emptyRecord;
+  private final long markerPosition;
   private final Method getOperationId;
   private final Method getTransactionId;
   private final Method getTransaction;
@@ -55,22 +55,16 @@ final class H2Transactions {
    */
   private record LateMarker(Method add, Method remove) {}
 
-  /**
-   * An undo record for a row that its transaction does not hold. Either the change of the row has
-   * failed, or a rollback has restored the row. The transaction is about to remove the record.
-   */
-  record StaleRecord(Map<?, ?> undoLog, Object key, Object record) {}
-
   H2Transactions(H2Reflection classes) throws ReflectiveOperationException {
     spatialIndexType = classes.type("mvstore.rtree.MVRTreeMap");
     changedMap = classes.field("mvstore.tx.Record", "mapId");
     changedKey = classes.field("mvstore.tx.Record", "key");
-    Constructor<?> newRecord =
-        changedMap
-            .getDeclaringClass()
-            .getDeclaredConstructor(int.class, Object.class, classes.type("value.VersionedValue"));
-    newRecord.setAccessible(true);
-    emptyRecord = newRecord.newInstance(NO_MAP, null, null);
+    emptyRecord =
+        classes
+            .constructor(
+                "mvstore.tx.Record", int.class, Object.class, classes.type("value.VersionedValue"))
+            .newInstance(NO_MAP, null, null);
+    markerPosition = classes.field("mvstore.tx.TransactionStore", "LOG_ID_MASK").getLong(null);
     getOperationId = classes.method("value.VersionedValue", "getOperationId");
     getTransactionId =
         classes.method("mvstore.tx.TransactionStore", "getTransactionId", long.class);
@@ -166,22 +160,22 @@ final class H2Transactions {
       return transactionId(undoKey);
     }
 
-    /** Returns whether a locked undo log lacks the marker of a commit that may be visible. */
+    /** Returns whether an undo log lacks the marker of a commit that may be visible. */
     boolean lacksCommitMarker(Map<?, ?> undoLog) {
       Object key = lateMarker == null ? null : call(lastKey, undoLog);
       return key != null
           && isCommitting(call(getTransaction, transactions, transactionId(key)))
-          && isForRow(Objects.requireNonNull(undoLog.get(key)));
+          && !isKeyOfCommitMarker(key);
     }
 
     /**
-     * Returns the last record of an undo log if it is stale, or else null. The log and all tables
-     * must be locked.
+     * Returns the key of the last record of an undo log if that record is stale, or else null. A
+     * stale record is for a row that its transaction does not hold, because the change has failed
+     * or has been rolled back. The log and all tables must be locked.
      *
      * @param openMaps returns the map with an id, or null if it has been dropped
      */
-    @Nullable StaleRecord staleRecord(
-        Map<?, ?> undoLog, IntFunction<@Nullable Map<?, ?>> openMaps) {
+    @Nullable Object staleKey(Map<?, ?> undoLog, IntFunction<@Nullable Map<?, ?>> openMaps) {
       Object key = call(lastKey, undoLog);
       // Others may already change the rows of a committing transaction, which still needs its log.
       if (key == null || isCommitting(call(getTransaction, transactions, transactionId(key)))) {
@@ -189,23 +183,12 @@ final class H2Transactions {
       }
       Object record = Objects.requireNonNull(undoLog.get(key));
       Map<?, ?> table = openMaps.apply((Integer) read(changedMap, record));
-      return table == null || holdsRow(transactionId(key), record, table)
-          ? null
-          : new StaleRecord(undoLog, key, record);
+      return table == null || holdsRow(transactionId(key), record, table) ? null : key;
     }
 
-    /**
-     * Replaces a stale record with one for no table, which a rollback and recovery skip. The record
-     * must keep its place, because its transaction will still remove it. The current thread must
-     * not have locked any map.
-     */
-    @SuppressWarnings("unchecked")
-    void invalidate(StaleRecord stale) {
-      try {
-        ((Map<Object, Object>) stale.undoLog()).replace(stale.key(), stale.record(), emptyRecord);
-      } catch (UnsupportedOperationException e) {
-        // The key has another record by now. H2 can compare records only by their identity.
-      }
+    /** Returns an undo record for no table, which commits, rollbacks and recovery all skip. */
+    Object emptyRecord() {
+      return emptyRecord;
     }
 
     /** Returns whether a transaction's last undo record is for a row that it holds in a table. */
@@ -216,8 +199,12 @@ final class H2Transactions {
           && holdsRow(transaction, record, table);
     }
 
+    private Map<?, ?> undoLog(int transaction) {
+      return ((Map<?, ?>[]) read(undoLogs, transactions))[transaction];
+    }
+
     private @Nullable Object lastRecord(int transaction) {
-      Map<?, ?> undoLog = ((Map<?, ?>[]) read(undoLogs, transactions))[transaction];
+      Map<?, ?> undoLog = undoLog(transaction);
       Object key = call(lastKey, undoLog);
       return key == null ? null : undoLog.get(key);
     }
@@ -234,8 +221,7 @@ final class H2Transactions {
         for (Object one : ending()) {
           if (isCommitting(one) && isOfCurrentThread(one)) {
             int id = (Integer) read(transactionId, one);
-            Object last = lastRecord(id);
-            if (last != null && isForRow(last)) {
+            if (lacksCommitMarker(undoLog(id))) {
               run(marker.add(), transactions, id, ANY_COMMIT_NUMBER);
               return () -> run(marker.remove(), transactions, id);
             }
@@ -270,9 +256,8 @@ final class H2Transactions {
     return transaction != null && call(getStatus, transaction).equals(committedStatus);
   }
 
-  /** Returns false for the marker of a commit, and for an invalidated record. */
-  private boolean isForRow(Object record) {
-    return (Integer) read(changedMap, record) >= 0;
+  private boolean isKeyOfCommitMarker(Object undoKey) {
+    return ((Long) undoKey & markerPosition) == markerPosition;
   }
 
   private int transactionId(Object operation) {
