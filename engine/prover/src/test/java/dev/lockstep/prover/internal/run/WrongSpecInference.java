@@ -38,7 +38,7 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
   /** Tries to prove invariants that a model violates. Returns the verdict's name, or "REFUSED". */
   String outcome(SpecSource model, Map<String, String> overrides, List<String> broken)
       throws IOException, SpecException {
-    SpecSource spec = withOnlyConstants(model, specificationFor(model, broken));
+    SpecSource spec = withOnlyConstants(model, specificationFor(model, broken), Map.of());
     Optional<Verdict> verdict = infer(new ProofSource(spec, overrides).withInvariants(broken));
     if (verdict.isEmpty()) {
       // Some specs leave it to their proof to declare the types of the constants.
@@ -46,6 +46,23 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
           infer(new ProofSource(withAssumptionsOfProof(spec), overrides).withInvariants(broken));
     }
     return verdict.map(Verdict::name).orElse("REFUSED");
+  }
+
+  /**
+   * Returns whether the model checker confirms an invariant in all reachable states of the spec
+   * that {@link #outcome} tries to prove. The check has the model's constants, but neither its
+   * bounds nor its initial states.
+   */
+  boolean holdsWithoutBounds(SpecSource model, Map<String, String> overrides, String invariant)
+      throws SpecException, InterruptedException {
+    SpecSource spec =
+        withOnlyConstants(model, specificationFor(model, List.of(invariant)), overrides);
+    String config = spec.config() + "INVARIANT " + invariant + "\n";
+    return MutantChecks.check(
+            new SpecSource(spec.module(), spec.directories(), spec.configName(), config),
+            /* originalStates= */ 0)
+        .filter(result -> result.verdict() == Verdict.HOLDS)
+        .isPresent();
   }
 
   /** Returns the protocol's specification, with its history if the invariants need that. */
@@ -70,8 +87,8 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
    * which inference first looks for a violating run. Any other part of the configuration would by
    * itself rule out a proof.
    */
-  private static SpecSource withOnlyConstants(SpecSource model, String specification)
-      throws SpecException {
+  private static SpecSource withOnlyConstants(
+      SpecSource model, String specification, Map<String, String> overrides) throws SpecException {
     Configuration given = Configuration.of(model);
     List<String> constants =
         ModuleTrees.parse(model.module(), model.directories(), Map.of()).constants();
@@ -79,6 +96,7 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
     values.keySet().retainAll(constants);
     SortedMap<String, String> replacements = new TreeMap<>(given.replacements());
     replacements.keySet().retainAll(constants);
+    replacements.putAll(overrides);
     Configuration only = new Configuration(values, replacements, List.of(), new TreeMap<>(), false);
     String text = only.text() + "\nSPECIFICATION " + specification + "\n";
     return new SpecSource(model.module(), model.directories(), model.configName(), text);

@@ -71,6 +71,8 @@ final class WrongSpecsTest {
   /** The number of violating mutants of a protocol after which no further one is tried. */
   private static final int MAX_MUTANTS = Integer.getInteger("lockstep.mutants", 1_000_000);
 
+  private static final Optional<String> PROVED_BY_INFERENCE = Optional.of(Verdict.HOLDS.name());
+
   @AutoClose private static final SmtSolver SOLVER = new CachingSolver();
 
   @TempDir Path folder;
@@ -227,8 +229,7 @@ final class WrongSpecsTest {
             continue;
           }
           Optional<String> outcome = inferInvariant(files, source, Map.of(), broken.get());
-          boolean isProved =
-              status == ProofStatus.PROVED || outcome.equals(Optional.of(Verdict.HOLDS.name()));
+          boolean isProved = status == ProofStatus.PROVED || outcome.equals(PROVED_BY_INFERENCE);
           Map<String, String> variant = isProved ? variant(files, source) : Map.of();
           // A mutation may harm only a variant of the protocol. Then that variant must not be
           // proved, and the search for a violation of the plain protocol goes on.
@@ -236,6 +237,13 @@ final class WrongSpecsTest {
           if (mayBeHarmless) {
             status = attempt(() -> proofWith(files, source.module(), variant), order);
             outcome = inferInvariant(files, source, variant, broken.get());
+          }
+          if (outcome.equals(PROVED_BY_INFERENCE)
+              && inference(files)
+                  .holdsWithoutBounds(source, overrides(files, variant), broken.get())) {
+            // Some models start after an election, for example, which a mutant may prevent.
+            System.out.println("The mutant cannot reach the state in which that run starts.");
+            outcome = Optional.empty();
           }
           String name = mayBeHarmless ? mutant.id() + " in " + model.name() : mutant.id();
           statuses.put(name, status);
