@@ -180,6 +180,7 @@ final class H2Internals {
    * alternative, because H2 cannot compare undo records. The current thread must not have locked
    * any map.
    */
+  @SuppressWarnings("ReferenceEquality") // Each change creates a new root page.
   void replaceIfUnchanged(Map<?, ?> map, Object expectedRootPage, Object key, Object value) {
     Object comparator =
         dataType((proxy, method, arguments) -> rootPage(map) == expectedRootPage ? 0 : 1);
