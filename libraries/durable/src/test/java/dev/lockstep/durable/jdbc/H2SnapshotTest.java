@@ -123,6 +123,8 @@ class H2SnapshotTest {
         ExecutorService threads = Executors.newFixedThreadPool(2)) {
       H2Protection.install(stalled);
       createTables(stalled);
+      // H2 would reuse a total from just before the commit until the commit returns.
+      DurableFixture.execute(other, "SET OPTIMIZE_REUSE_RESULTS 0");
       stalled.setAutoCommit(false);
       DurableFixture.execute(stalled, "UPDATE account SET balance = 1");
       Object transaction = session(stalled).getTransaction();
