@@ -15,7 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,6 +133,21 @@ public final class DurableOrder {
 
   // The rest of this class is the parent process, which starts and kills the workers.
 
+  /** Creates a database whose file stays consistent if the server crashes, and returns its URL. */
+  private static String createDatabase(Server server) throws SQLException {
+    String url = "jdbc:h2:tcp://localhost:" + server.getPort() + "/./orders;DB_CLOSE_DELAY=-1";
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE ALIAS IF NOT EXISTS PROTECT_FILE FOR"
+              + " 'dev.lockstep.durable.jdbc.H2Protection.install'");
+    } catch (SQLException e) {
+      server.stop();
+      throw e;
+    }
+    return url + ";INIT=CALL PUBLIC.PROTECT_FILE()";
+  }
+
   /** Runs an order to completion, while workers are killed at random, and returns its receipt. */
   static Receipt run(long seed, Path folder)
       throws IOException, SQLException, InterruptedException {
@@ -141,7 +159,7 @@ public final class DurableOrder {
     Server server =
         Server.createTcpServer("-tcpPort", "0", "-ifNotExists", "-baseDir", folder.toString())
             .start();
-    String url = "jdbc:h2:tcp://localhost:" + server.getPort() + "/./orders;DB_CLOSE_DELAY=-1";
+    String url = createDatabase(server);
     try (Durable durable =
         builder(url, new Services(effects, new Semaphore(0))).concurrency(0).start()) {
       Handle<Receipt> handle = durable.run(ID, "order", ORDER, WEEK);
