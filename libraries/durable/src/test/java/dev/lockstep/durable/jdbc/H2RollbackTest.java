@@ -5,6 +5,7 @@ import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.lockstep.waiting.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,12 +16,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import org.h2.api.Trigger;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.RootReference;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Tests rollbacks in an H2 file that outlast the wait of a snapshot. */
 @Tag("ci")
@@ -127,6 +136,37 @@ class H2RollbackTest {
     assertCrashKeepsDeposit("bank");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 500})
+  void a_trigger_can_commit_after_its_rollback_has_waited_for_the_undo_log(int extraRows)
+      throws Exception {
+    execute(
+        other, "INSERT INTO account SELECT -X, 0 FROM SYSTEM_RANGE(1, %d)".formatted(extraRows));
+    execute(slow, "UPDATE account SET balance = -1 WHERE id < 2");
+    // Unlike an update, this writes only one undo record, so the rollback begins with the trigger.
+    execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
+    planDepositAndCrash("bank");
+    SessionLocal session = (SessionLocal) slow.unwrap(JdbcConnection.class).getSession();
+    MVStore store = session.getDatabase().getStore().getMvStore();
+    MVMap<?, ?> undoLog = store.openMap("undoLog." + session.getTransaction().getId());
+    FutureTask<Boolean> rollback =
+        new FutureTask<>(() -> slow.createStatement().execute("ROLLBACK"));
+
+    // A rollback that finds its undo log locked takes that lock while it restores the next row.
+    ReflectionSupport.invokeMethod(
+        MVMap.class.getDeclaredMethod("lockRoot", RootReference.class, int.class),
+        undoLog,
+        undoLog.getRoot(),
+        1);
+    Thread thread = Thread.ofPlatform().start(rollback);
+    Waiting.until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+    ReflectionSupport.invokeMethod(MVMap.class.getDeclaredMethod("unlockRoot"), undoLog);
+    rollback.get();
+
+    assertOnlyDepositRemains();
+    assertRecoveryKeepsDeposit();
+  }
+
   @Test
   void a_stalled_rollback_does_not_block_a_commit_if_its_undo_log_is_not_cached()
       throws SQLException {
@@ -165,6 +205,12 @@ class H2RollbackTest {
 
   private void assertCrashKeepsDeposit(String database) throws SQLException {
     execute(slow, "UPDATE account SET balance = -1 WHERE id <= 2");
+    planDepositAndCrash(database);
+    slow.rollback();
+    assertRecoveryKeepsDeposit();
+  }
+
+  private void planDepositAndCrash(String database) throws SQLException {
     execute(other, "CHECKPOINT");
     AFTER_RESTORE.put(
         2,
@@ -172,7 +218,9 @@ class H2RollbackTest {
           execute(other, "UPDATE account SET balance = 100 WHERE id = 2");
           Files.copy(directory.resolve(database + ".mv.db"), directory.resolve("crashed.mv.db"));
         });
-    slow.rollback();
+  }
+
+  private void assertRecoveryKeepsDeposit() throws SQLException {
     try (Connection recovered =
         DriverManager.getConnection("jdbc:h2:" + directory.resolve("crashed"))) {
       assertThat(text(recovered, "SELECT SUM(balance) FROM account")).isEqualTo("100");

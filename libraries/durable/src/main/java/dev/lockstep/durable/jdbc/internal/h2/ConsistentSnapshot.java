@@ -87,7 +87,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     order.clear();
     position = 0;
     rollbacks.beforeSnapshot();
-    removeOwnMarker = transactions.markOwnCommit();
+    removeOwnMarker = transactions.markOwnCommit(ConsistentSnapshot::pause);
     try {
       lockAll();
     } catch (RuntimeException | Error e) {
@@ -141,6 +141,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   private boolean tryLockUndoLog(Map<?, ?> undoLog) {
     long sinceNanos = System.nanoTime();
+    boolean isNested = h2.isLockedByCurrentThread(undoLog);
     while (true) {
       Object root = h2.tryLock(undoLog);
       if (root == null) {
@@ -153,19 +154,18 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         return false;
       } else {
         locked.add(undoLog);
-        if (h2.isLockedByCurrentThread(root)) {
+        if (isNested) {
           // This thread is in the middle of changing the log, and H2 allows no nested change.
           return true;
         }
-        long waitedNanos = System.nanoTime() - sinceNanos;
         Object staleKey = transactions.staleKey(undoLog, this::openMap);
-        if (staleKey == null && !mustWaitForCommitMarker(undoLog, waitedNanos)) {
+        if (staleKey == null && !transactions.lacksCommitMarker(undoLog)) {
           return true;
         }
         Object rootPage = h2.rootPage(undoLog);
         // The transaction will mark its commit, or find the table locked and remove its record.
         h2.cancelLock(locked.removeLast(), root);
-        if (staleKey != null && waitedNanos >= STALE_WAIT_NANOS) {
+        if (staleKey != null && System.nanoTime() - sinceNanos >= STALE_WAIT_NANOS) {
           unlockAll();
           // The record must keep its place, because its transaction may still remove it.
           h2.replaceIfUnchanged(undoLog, rootPage, staleKey, transactions.emptyRecord());
@@ -174,17 +174,6 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
       }
       pause();
     }
-  }
-
-  /**
-   * Another thread needs no table to mark its commit, so this wait has no limit. There are two
-   * exceptions: a commit waits for a store that is closing, and a thread that commits the prepared
-   * transaction of another session would wait for itself.
-   */
-  private boolean mustWaitForCommitMarker(Map<?, ?> undoLog, long waitedNanos) {
-    return transactions.lacksCommitMarker(undoLog)
-        && (waitedNanos < MAX_WAIT_NANOS
-            || (h2.isOpen(store) && !H2Transactions.isCurrentThreadMarkingCommit()));
   }
 
   private boolean mustWaitForTransaction() {

@@ -40,7 +40,6 @@ final class H2Internals {
   private final Field storeLock;
   private final Field unsavedMemory;
   private final Method needStore;
-  private final Method isOpen;
   private final Field keyType;
   private final Method getValueType;
   private final Method isClosed;
@@ -55,6 +54,7 @@ final class H2Internals {
   private final Method needFlush;
   private final Method isLockedByCurrentThread;
   private final H2Transactions transactions;
+  private final RollbackTriggers triggers;
   private final Map<?, ?> closedMap;
 
   H2Internals(H2Reflection classes) throws ReflectiveOperationException {
@@ -71,7 +71,6 @@ final class H2Internals {
     maps = classes.field("mvstore.MVStore", "maps");
     storeLock = classes.field("mvstore.MVStore", "storeLock");
     unsavedMemory = classes.field("mvstore.MVStore", "unsavedMemory");
-    isOpen = classes.method("mvstore.MVStore", "isOpen");
     needStore = classes.method("mvstore.MVStore", "needStore");
 
     Class<?> root = classes.type("mvstore.RootReference");
@@ -91,6 +90,7 @@ final class H2Internals {
         classes.constructor("mvstore.MVMap$EqualsDecisionMaker", keyType.getType(), Object.class);
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
+    triggers = new RollbackTriggers(classes);
 
     Object builder = classes.type("mvstore.MVStore$Builder").getConstructor().newInstance();
     Object inMemory = call(classes.method("mvstore.MVStore$Builder", "open"), builder);
@@ -98,6 +98,10 @@ final class H2Internals {
         (Map<?, ?>)
             call(classes.method("mvstore.MVStore", "openMap", String.class), inMemory, "closed");
     run(classes.method("mvstore.MVStore", "close"), inMemory);
+  }
+
+  RollbackTriggers triggers() {
+    return triggers;
   }
 
   /** Returns a closed map that belongs to no database. */
@@ -130,11 +134,6 @@ final class H2Internals {
   /** Returns whether a store has so many unsaved changes that further changes make it write. */
   boolean isShortOfMemory(Object store) {
     return (Boolean) call(needStore, store);
-  }
-
-  /** Returns false once a store has begun to close. */
-  boolean isOpen(Object store) {
-    return (Boolean) call(isOpen, store);
   }
 
   /** Returns the lock that a store holds while it writes to its file. */
@@ -210,8 +209,8 @@ final class H2Internals {
     return call(tryLock, root, 1) == null ? null : root;
   }
 
-  boolean isLockedByCurrentThread(Object root) {
-    return (Boolean) call(isLockedByCurrentThread, root);
+  boolean isLockedByCurrentThread(Map<?, ?> map) {
+    return (Boolean) call(isLockedByCurrentThread, call(getRoot, map));
   }
 
   void unlock(Map<?, ?> map) {

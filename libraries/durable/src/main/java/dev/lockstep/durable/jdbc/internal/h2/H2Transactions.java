@@ -29,6 +29,7 @@ final class H2Transactions {
   private final Class<?> spatialIndexType;
   private final Field changedMap;
   private final Field changedKey;
+  private final Field oldValue;
   private final Object emptyRecord;
   private final long markerPosition;
   private final Method getOperationId;
@@ -43,8 +44,8 @@ final class H2Transactions {
   private final List<Object> rollbackStatuses;
   private final Field undoLogs;
   private final Field transactionId;
-  private final Field session;
-  private final @Nullable Method isLockedByCurrentThread;
+  private final Field listener;
+  private final Method onRollback;
   private final Method lastKey;
   private final Field openIds;
   private final Method idLimit;
@@ -53,16 +54,17 @@ final class H2Transactions {
   /**
    * The members for H2 2.5 and later, which make a commit visible before they mark its undo log.
    */
-  private record LateMarker(Method add, Method remove) {}
+  private record LateMarker(Method add, Method remove, Field visibleIds, Method containsId) {}
 
   H2Transactions(H2Reflection classes) throws ReflectiveOperationException {
     spatialIndexType = classes.type("mvstore.rtree.MVRTreeMap");
     changedMap = classes.field("mvstore.tx.Record", "mapId");
     changedKey = classes.field("mvstore.tx.Record", "key");
+    oldValue = classes.field("mvstore.tx.Record", "oldValue");
+    Class<?> value = oldValue.getType();
     emptyRecord =
         classes
-            .constructor(
-                "mvstore.tx.Record", int.class, Object.class, classes.type("value.VersionedValue"))
+            .constructor("mvstore.tx.Record", int.class, Object.class, value)
             .newInstance(NO_MAP, null, null);
     markerPosition = classes.field("mvstore.tx.TransactionStore", "LOG_ID_MASK").getLong(null);
     getOperationId = classes.method("value.VersionedValue", "getOperationId");
@@ -87,8 +89,11 @@ final class H2Transactions {
     idLimit.setAccessible(true);
     undoLogs = classes.field("mvstore.tx.TransactionStore", "undoLogs");
     transactionId = classes.field("mvstore.tx.Transaction", "transactionId");
-    session = classes.field("mvstore.tx.Transaction", "listener");
-    isLockedByCurrentThread = classes.optionalMethod("engine.Session", "isLockedByCurrentThread");
+    listener = classes.field("mvstore.tx.Transaction", "listener");
+    onRollback =
+        listener
+            .getType()
+            .getMethod("onRollback", classes.type("mvstore.MVMap"), Object.class, value, value);
     lateMarker = lateMarker(classes);
   }
 
@@ -100,11 +105,13 @@ final class H2Transactions {
     }
     return new LateMarker(
         classes.method(type, MARK_METHOD, int.class, long.class),
-        classes.method(type, "removeUndoLogRecord", int.class));
+        classes.method(type, "removeUndoLogRecord", int.class),
+        classes.field(type, "committingTransactions"),
+        classes.method("mvstore.tx.VersionedBitSet", "get", int.class));
   }
 
   /** Returns whether H2 has interrupted the marking of a commit to call the current method. */
-  static boolean isCurrentThreadMarkingCommit() {
+  private static boolean isCurrentThreadMarkingCommit() {
     return StackWalker.getInstance()
         .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals(MARK_METHOD)));
   }
@@ -160,12 +167,22 @@ final class H2Transactions {
       return transactionId(undoKey);
     }
 
-    /** Returns whether an undo log lacks the marker of a commit that may be visible. */
+    /**
+     * Returns whether an undo log lacks the marker of a visible commit. The committing thread needs
+     * neither a table nor the store's lock to add the marker, so a snapshot can wait for it.
+     */
     boolean lacksCommitMarker(Map<?, ?> undoLog) {
-      Object key = lateMarker == null ? null : call(lastKey, undoLog);
-      return key != null
-          && isCommitting(call(getTransaction, transactions, transactionId(key)))
-          && !isKeyOfCommitMarker(key);
+      if (lateMarker == null) {
+        return false;
+      }
+      Object key = call(lastKey, undoLog);
+      if (key == null || isKeyOfCommitMarker(key)) {
+        return false;
+      }
+      int id = transactionId(key);
+      Object visibleIds = ((AtomicReference<?>) read(lateMarker.visibleIds(), transactions)).get();
+      return isCommitting(call(getTransaction, transactions, id))
+          && (Boolean) call(lateMarker.containsId(), visibleIds, id);
     }
 
     /**
@@ -199,7 +216,23 @@ final class H2Transactions {
           && holdsRow(transaction, record, table);
     }
 
-    private Map<?, ?> undoLog(int transaction) {
+    /**
+     * Restores the row of a transaction's last undo record, and leaves the record in the log.
+     *
+     * @return an action that runs the row's triggers
+     */
+    @SuppressWarnings("unchecked")
+    Runnable restoreLastRow(int transaction, Map<?, ?> table) {
+      Object record = Objects.requireNonNull(lastRecord(transaction));
+      Object key = read(changedKey, record);
+      Object restored = read(oldValue, record);
+      Object replaced =
+          restored == null ? table.remove(key) : ((Map<Object, Object>) table).put(key, restored);
+      Object session = read(listener, call(getTransaction, transactions, transaction));
+      return () -> run(onRollback, session, table, key, replaced, restored);
+    }
+
+    Map<?, ?> undoLog(int transaction) {
       return ((Map<?, ?>[]) read(undoLogs, transactions))[transaction];
     }
 
@@ -213,22 +246,26 @@ final class H2Transactions {
      * Marks the commit of the current thread in its undo log, if the commit is visible but not
      * marked yet. H2 may begin a snapshot at that point, and a thread cannot wait for itself.
      *
+     * @param pause gives other threads some time to mark their commits
      * @return an action that removes the marker after the snapshot, because H2 then adds its own
      */
-    Runnable markOwnCommit() {
+    Runnable markOwnCommit(Runnable pause) {
       LateMarker marker = lateMarker;
-      if (marker != null) {
-        for (Object one : ending()) {
-          if (isCommitting(one) && isOfCurrentThread(one)) {
-            int id = (Integer) read(transactionId, one);
-            if (lacksCommitMarker(undoLog(id))) {
-              run(marker.add(), transactions, id, ANY_COMMIT_NUMBER);
-              return () -> run(marker.remove(), transactions, id);
-            }
-          }
-        }
+      List<?> committing = marker == null ? List.of() : withStatus(committedStatus::equals);
+      if (marker == null || committing.isEmpty() || !isCurrentThreadMarkingCommit()) {
+        return () -> {};
       }
-      return () -> {};
+      // A thread may commit the prepared transaction of another session, so the session does not
+      // identify the commit. But it is the only one that stays unmarked.
+      List<Integer> ids =
+          committing.stream().map(one -> (Integer) read(transactionId, one)).toList();
+      while (ids.size() > 1) {
+        pause.run();
+        ids = ids.stream().filter(id -> lacksCommitMarker(undoLog(id))).toList();
+      }
+      int own = ids.getFirst();
+      run(marker.add(), transactions, own, ANY_COMMIT_NUMBER);
+      return () -> run(marker.remove(), transactions, own);
     }
   }
 
@@ -240,16 +277,6 @@ final class H2Transactions {
     }
     Object row = table.get(read(changedKey, record));
     return row != null && transactionId(call(getOperationId, row)) == transaction;
-  }
-
-  private boolean isOfCurrentThread(Object transaction) {
-    Object owner = read(session, transaction);
-    if (isLockedByCurrentThread == null) {
-      // H2 2.1 synchronizes on the session.
-      return Thread.holdsLock(owner);
-    }
-    return isLockedByCurrentThread.getDeclaringClass().isInstance(owner)
-        && (Boolean) call(isLockedByCurrentThread, owner);
   }
 
   private boolean isCommitting(@Nullable Object transaction) {
