@@ -101,6 +101,30 @@ class ModelCheckerTest {
   }
 
   @Test
+  void an_assertion_matches_its_counterexample_if_several_workers_fail() throws Exception {
+    TestSpecs.writeModule(
+        directory,
+        "Failing",
+        """
+        EXTENDS Naturals, TLC
+        VARIABLE x
+        Init == x \\in 1..4
+        \\* This lasts long enough for each worker to take a state.
+        Delay == \\A i \\in 1..300, j \\in 1..300 : i + j + x > 0
+        Next == Delay = TRUE /\\ Assert(x = 0, x) /\\ x' = x
+        """);
+
+    Result result =
+        check(
+            new SpecSource("Failing", List.of(directory), "Failing.cfg", "INIT Init NEXT Next\n"),
+            Options.deterministic().withWorkers(4));
+
+    assertThat(result.trace()).hasSize(1);
+    assertThat(result.violation().orElseThrow().detail())
+        .startsWith(result.trace().getFirst().state().get("x") + ", ");
+  }
+
+  @Test
   void a_violated_invariant_is_named_and_its_counterexample_has_actions_and_arguments()
       throws Exception {
     Result result = check("SPECIFICATION Spec CONSTANT Hours = 4 INVARIANT TypeOK INVARIANT Early");

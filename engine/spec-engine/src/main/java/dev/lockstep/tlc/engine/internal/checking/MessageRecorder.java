@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tlc2.TLCGlobals;
 import tlc2.output.EC;
@@ -33,9 +34,11 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
   public record ContinuedViolation(
       ReportedViolation violation, String initialState, List<TLCStateInfo> run) {}
 
+  private record RecordedError(Thread thread, String text) {}
+
   private final List<ContinuedViolation> continued = new ArrayList<>();
   private final List<TLCStateInfo> states = new ArrayList<>();
-  private final List<String> errors = new ArrayList<>();
+  private final List<RecordedError> errors = new ArrayList<>();
 
   /** The run that TLC is printing, and the run that it will print next. */
   private List<TLCStateInfo> printing = states;
@@ -96,7 +99,7 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
       case EC.TLC_COUNTER_EXAMPLE, EC.TLC_BEHAVIOR_UP_TO_THIS_POINT, EC.TLC_ERROR_STATE -> {}
       default -> {
         if (!isInformational(code)) {
-          errors.add(text(code, objects));
+          errors.add(new RecordedError(Thread.currentThread(), text(code, objects)));
         }
       }
     }
@@ -192,9 +195,12 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
     return outOfMemory;
   }
 
-  /** Returns the texts of all errors other than violations, in the order in which they occurred. */
-  public synchronized List<String> errors() {
-    return List.copyOf(errors);
+  /** Returns the texts of some threads' errors other than violations, oldest first. */
+  public synchronized List<String> errors(Predicate<Thread> isIncluded) {
+    return errors.stream()
+        .filter(error -> isIncluded.test(error.thread()))
+        .map(RecordedError::text)
+        .toList();
   }
 
   /**

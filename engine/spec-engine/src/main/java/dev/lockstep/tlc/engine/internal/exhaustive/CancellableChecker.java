@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.exhaustive;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.checking.QueueThreads;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,6 +62,7 @@ public abstract class CancellableChecker extends ModelChecker {
   private volatile boolean cancelled;
   private volatile boolean hasPrintedError;
   private volatile int statesBeforeError;
+  private volatile @Nullable Thread firstFailedThread;
   private List<TLCStateInfo> runToError = List.of();
 
   protected CancellableChecker(Setup setup) throws IOException {
@@ -216,11 +218,15 @@ public abstract class CancellableChecker extends ModelChecker {
   @Override
   public synchronized boolean setErrState(
       TLCState state, @Nullable TLCState next, boolean keep, int code) {
-    boolean first = super.setErrState(state, next, keep, code);
-    if (first && next != null) {
+    // If TLC continues after violations, it would print a run for each worker that fails.
+    if (firstFailedThread != null || !super.setErrState(state, next, keep, code)) {
+      return false;
+    }
+    firstFailedThread = Thread.currentThread();
+    if (next != null) {
       statesBeforeError = state.getLevel();
     }
-    if (first && code == EC.GENERAL) {
+    if (code == EC.GENERAL) {
       try {
         List<TLCStateInfo> states = new ArrayList<>();
         if (!state.isInitial()) {
@@ -234,7 +240,16 @@ public abstract class CancellableChecker extends ModelChecker {
         runToError = List.of();
       }
     }
-    return first;
+    return true;
+  }
+
+  /**
+   * Returns whether the errors of a thread can explain the result. Several workers may fail at once
+   * in different states, but only the run of the first one is shown.
+   */
+  boolean explainsResult(Thread thread) {
+    Thread first = firstFailedThread;
+    return first == null || thread.equals(first) || !(thread instanceof Worker);
   }
 
   /**
@@ -254,6 +269,19 @@ public abstract class CancellableChecker extends ModelChecker {
     hasPrintedError = errState != null;
     theStateQueue.finishAll();
     notifyAll();
+  }
+
+  /** Closes the trace files of the workers. TLC leaves them open, which keeps their disk space. */
+  void closeTraceFiles() {
+    for (IWorker worker : workers) {
+      if (!isLiveThread(worker)) {
+        try {
+          ((Closeable) TlcInternals.get(Worker.class, "raf", worker)).close();
+        } catch (IOException ignored) {
+          // The search has ended, and a checkpoint has already written the part that it needs.
+        }
+      }
+    }
   }
 
   /** Stops the threads of the disk-backed queue after the check has ended. */

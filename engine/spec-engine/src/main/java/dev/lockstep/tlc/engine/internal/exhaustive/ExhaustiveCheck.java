@@ -161,6 +161,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       return result;
     } finally {
       extensions.checkpointer().ifPresent(Checkpointer::end);
+      closeTraceFiles();
       if (extensions.session().isPresent()) {
         extensions.session().get().close(decided);
       }
@@ -222,7 +223,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       if (recorder.outOfMemory()) {
         return resultWithoutViolation().inconclusive("memory ran out");
       }
-      return failed(recorder.errors(), e);
+      return failed(errors(), e);
     } catch (SpecException e) {
       throw e;
     } catch (IOException e) {
@@ -254,6 +255,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
                 extensions,
                 searchRun));
     recorder.clearErrors();
+    closeTraceFiles();
     activeChecker = checker;
     TLCGlobals.mainChecker = checker;
     searchRun.begin(this::progress, checker::stop);
@@ -266,6 +268,15 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       searchRun.endSearch();
       checker.stopQueueThreads();
     }
+  }
+
+  private void closeTraceFiles() {
+    Optional.ofNullable(activeChecker).ifPresent(CancellableChecker::closeTraceFiles);
+  }
+
+  private List<String> errors() {
+    CancellableChecker checker = activeChecker;
+    return recorder.errors(thread -> checker == null || checker.explainsResult(thread));
   }
 
   @Override
@@ -342,7 +353,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   }
 
   private Optional<Violation> assertion() {
-    return EvaluationFailure.assertionMessage(recorder.errors())
+    return EvaluationFailure.assertionMessage(errors())
         .map(message -> new Violation(Kind.ASSERTION, "Assert", message));
   }
 
@@ -410,11 +421,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     if (cancelled) {
       // A thread of TLC's queue cancels the check if it cannot use its file.
       return resultWithoutViolation()
-          .inconclusive(
-              EvaluationFailure.fileFailure(recorder.errors()).orElse("it was ended early"));
+          .inconclusive(EvaluationFailure.fileFailure(errors()).orElse("it was ended early"));
     }
     if (code != EC.NO_ERROR || !recorder.succeeded()) {
-      return failed(recorder.errors(), null);
+      return failed(errors(), null);
     }
     if (searchRun.firstPassed().isPresent()) {
       return resultWithoutViolation();
