@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.lockstep.waiting.Waiting;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -146,6 +147,49 @@ class H2RollbackTest {
     // Unlike an update, this writes only one undo record, so the rollback begins with the trigger.
     execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
     planDepositAndCrash("bank");
+
+    rollBackWithLockedUndoLog();
+
+    assertOnlyDepositRemains();
+    assertRecoveryKeepsDeposit();
+  }
+
+  @Test
+  void a_rollback_that_has_locked_its_undo_log_can_wait_for_a_snapshot() throws Exception {
+    execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
+    try (Connection depositor = connect()) {
+      FutureTask<Boolean> deposit =
+          new FutureTask<>(
+              () ->
+                  depositor
+                      .createStatement()
+                      .execute("UPDATE account SET balance = 100 WHERE id = 2"));
+      AFTER_RESTORE.put(
+          2,
+          () -> {
+            startAndAwaitPause(deposit);
+            execute(other, "CHECKPOINT");
+            deposit.get();
+            copyFile("bank");
+          });
+
+      rollBackWithLockedUndoLog();
+    }
+
+    assertOnlyDepositRemains();
+    assertRecoveryKeepsDeposit();
+  }
+
+  private static void startAndAwaitPause(Runnable task) throws Exception {
+    Thread thread = Thread.ofPlatform().start(task);
+    Waiting.until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+  }
+
+  private void copyFile(String database) throws IOException {
+    Files.copy(directory.resolve(database + ".mv.db"), directory.resolve("crashed.mv.db"));
+  }
+
+  private void rollBackWithLockedUndoLog() throws Exception {
     SessionLocal session = (SessionLocal) slow.unwrap(JdbcConnection.class).getSession();
     MVStore store = session.getDatabase().getStore().getMvStore();
     MVMap<?, ?> undoLog = store.openMap("undoLog." + session.getTransaction().getId());
@@ -156,15 +200,11 @@ class H2RollbackTest {
     ReflectionSupport.invokeMethod(
         MVMap.class.getDeclaredMethod("lockRoot", RootReference.class, int.class),
         undoLog,
-        undoLog.getRoot(),
+        undoLog.flushAndGetRoot(),
         1);
-    Thread thread = Thread.ofPlatform().start(rollback);
-    Waiting.until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+    startAndAwaitPause(rollback);
     ReflectionSupport.invokeMethod(MVMap.class.getDeclaredMethod("unlockRoot"), undoLog);
     rollback.get();
-
-    assertOnlyDepositRemains();
-    assertRecoveryKeepsDeposit();
   }
 
   @Test
@@ -216,7 +256,7 @@ class H2RollbackTest {
         2,
         () -> {
           execute(other, "UPDATE account SET balance = 100 WHERE id = 2");
-          Files.copy(directory.resolve(database + ".mv.db"), directory.resolve("crashed.mv.db"));
+          copyFile(database);
         });
   }
 

@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * record.
  */
 final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
-  /** The longest wait for commits and rollbacks, during which no other commit can return. */
+  /**
+   * The longest wait for commits and rollbacks, during which no other commit can return. It does
+   * not apply to the marker of a visible commit.
+   */
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
@@ -51,7 +54,11 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   private final Map<Integer, Map<?, ?>> mapsById;
   private final H2Transactions.Store transactions;
   private final RollbackGuard rollbacks;
+  private final RollbackThreads threads;
   private final List<Map<?, ?>> locked = new ArrayList<>();
+
+  /** The actions that revert the changes of {@link LockedUndoLogs}, to be run in reverse order. */
+  private final List<Runnable> reversals = new ArrayList<>();
 
   /** The maps in the order of iteration, which begins with the locked ones. */
   private final List<Map<?, ?>> order = new ArrayList<>();
@@ -69,12 +76,14 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
       Object store,
       Map<Integer, Map<?, ?>> mapsById,
       H2Transactions.Store transactions,
-      RollbackGuard rollbacks) {
+      RollbackGuard rollbacks,
+      RollbackThreads threads) {
     this.h2 = h2;
     this.store = store;
     this.mapsById = mapsById;
     this.transactions = transactions;
     this.rollbacks = rollbacks;
+    this.threads = threads;
   }
 
   /**
@@ -133,15 +142,15 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     if (mustWaitForTransaction()) {
       return false;
     }
-    // A rollback that has waited for its undo log keeps it locked while it restores a row. If it
-    // then had to wait for the store's lock, it would deadlock with the next snapshot.
-    h2.resetUnsavedMemory(store);
+    for (Thread blocked : threads.blockedLockOwners()) {
+      undoLogs.forEach(log -> reversals.add(h2.lockedUndoLogs().borrowLock(log, blocked)));
+    }
     return undoLogs.stream().allMatch(this::tryLockUndoLog);
   }
 
   private boolean tryLockUndoLog(Map<?, ?> undoLog) {
     long sinceNanos = System.nanoTime();
-    boolean isNested = h2.isLockedByCurrentThread(undoLog);
+    boolean isHeldByRollback = h2.isLockedByCurrentThread(undoLog);
     while (true) {
       Object root = h2.tryLock(undoLog);
       if (root == null) {
@@ -154,11 +163,14 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         return false;
       } else {
         locked.add(undoLog);
-        if (isNested) {
-          // This thread is in the middle of changing the log, and H2 allows no nested change.
+        Object staleKey = transactions.staleKey(undoLog, this::openMap);
+        if (isHeldByRollback) {
+          if (staleKey != null) {
+            reversals.add(
+                h2.lockedUndoLogs().replaceLastRecord(undoLog, transactions.emptyRecord()));
+          }
           return true;
         }
-        Object staleKey = transactions.staleKey(undoLog, this::openMap);
         if (staleKey == null && !transactions.lacksCommitMarker(undoLog)) {
           return true;
         }
@@ -199,6 +211,9 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   private void unlockAll() {
     while (!locked.isEmpty()) {
       h2.unlock(locked.removeLast());
+    }
+    while (!reversals.isEmpty()) {
+      reversals.removeLast().run();
     }
   }
 

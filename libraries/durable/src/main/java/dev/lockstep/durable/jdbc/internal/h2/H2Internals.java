@@ -38,7 +38,6 @@ final class H2Internals {
   private final Method getTransactionStore;
   private final Field maps;
   private final Field storeLock;
-  private final Field unsavedMemory;
   private final Method needStore;
   private final Field keyType;
   private final Method getValueType;
@@ -54,7 +53,7 @@ final class H2Internals {
   private final Method needFlush;
   private final Method isLockedByCurrentThread;
   private final H2Transactions transactions;
-  private final RollbackTriggers triggers;
+  private final LockedUndoLogs lockedUndoLogs;
   private final Map<?, ?> closedMap;
 
   H2Internals(H2Reflection classes) throws ReflectiveOperationException {
@@ -70,7 +69,6 @@ final class H2Internals {
     Method unused = classes.method("mvstore.MVStore", SNAPSHOT_METHOD, long.class);
     maps = classes.field("mvstore.MVStore", "maps");
     storeLock = classes.field("mvstore.MVStore", "storeLock");
-    unsavedMemory = classes.field("mvstore.MVStore", "unsavedMemory");
     needStore = classes.method("mvstore.MVStore", "needStore");
 
     Class<?> root = classes.type("mvstore.RootReference");
@@ -90,7 +88,7 @@ final class H2Internals {
         classes.constructor("mvstore.MVMap$EqualsDecisionMaker", keyType.getType(), Object.class);
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
-    triggers = new RollbackTriggers(classes);
+    lockedUndoLogs = new LockedUndoLogs(classes);
 
     Object builder = classes.type("mvstore.MVStore$Builder").getConstructor().newInstance();
     Object inMemory = call(classes.method("mvstore.MVStore$Builder", "open"), builder);
@@ -100,8 +98,8 @@ final class H2Internals {
     run(classes.method("mvstore.MVStore", "close"), inMemory);
   }
 
-  RollbackTriggers triggers() {
-    return triggers;
+  LockedUndoLogs lockedUndoLogs() {
+    return lockedUndoLogs;
   }
 
   /** Returns a closed map that belongs to no database. */
@@ -151,11 +149,6 @@ final class H2Internals {
     write(maps, store, replacement);
   }
 
-  /** Resets the count of unsaved bytes. While it is high, changes wait for the store's lock. */
-  void resetUnsavedMemory(Object store) {
-    write(unsavedMemory, store, 0);
-  }
-
   /** Makes each search of a map pass its key to an observer, on the thread that searches. */
   void observeSearches(Map<?, ?> map, Consumer<Object> observer) {
     Object original = read(keyType, map);
@@ -175,12 +168,13 @@ final class H2Internals {
   }
 
   /**
-   * Replaces the value of a key if the map still has the given root page. {@code Map.replace} is no
-   * alternative, because H2 cannot compare undo records. The current thread must not have locked
+   * Replaces the value of a key if the map still has the given root page. {@code Map.replace}
+   * cannot be used, because H2 cannot compare undo records. The current thread must not have locked
    * any map.
    */
   @SuppressWarnings("ReferenceEquality") // Each change creates a new root page.
   void replaceIfUnchanged(Map<?, ?> map, Object expectedRootPage, Object key, Object value) {
+    // The comparator ignores its arguments, so the expected value below is only a placeholder.
     Object comparator =
         dataType((proxy, method, arguments) -> rootPage(map) == expectedRootPage ? 0 : 1);
     try {

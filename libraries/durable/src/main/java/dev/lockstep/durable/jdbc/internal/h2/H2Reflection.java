@@ -41,7 +41,7 @@ record H2Reflection(ClassLoader loader) {
     return field;
   }
 
-  static Object call(Method method, @Nullable Object target, @Nullable Object... arguments) {
+  static Object call(Method method, @Nullable Object target, Object... arguments) {
     try {
       return method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
@@ -55,7 +55,7 @@ record H2Reflection(ClassLoader loader) {
     }
   }
 
-  static void run(Method method, Object target, @Nullable Object... arguments) {
+  static void run(Method method, Object target, Object... arguments) {
     Object unused = call(method, target, arguments);
   }
 

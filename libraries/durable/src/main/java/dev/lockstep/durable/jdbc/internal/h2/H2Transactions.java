@@ -29,7 +29,6 @@ final class H2Transactions {
   private final Class<?> spatialIndexType;
   private final Field changedMap;
   private final Field changedKey;
-  private final Field oldValue;
   private final Object emptyRecord;
   private final long markerPosition;
   private final Method getOperationId;
@@ -44,8 +43,6 @@ final class H2Transactions {
   private final List<Object> rollbackStatuses;
   private final Field undoLogs;
   private final Field transactionId;
-  private final Field listener;
-  private final Method onRollback;
   private final Method lastKey;
   private final Field openIds;
   private final Method idLimit;
@@ -60,11 +57,10 @@ final class H2Transactions {
     spatialIndexType = classes.type("mvstore.rtree.MVRTreeMap");
     changedMap = classes.field("mvstore.tx.Record", "mapId");
     changedKey = classes.field("mvstore.tx.Record", "key");
-    oldValue = classes.field("mvstore.tx.Record", "oldValue");
-    Class<?> value = oldValue.getType();
     emptyRecord =
         classes
-            .constructor("mvstore.tx.Record", int.class, Object.class, value)
+            .constructor(
+                "mvstore.tx.Record", int.class, Object.class, classes.type("value.VersionedValue"))
             .newInstance(NO_MAP, null, null);
     markerPosition = classes.field("mvstore.tx.TransactionStore", "LOG_ID_MASK").getLong(null);
     getOperationId = classes.method("value.VersionedValue", "getOperationId");
@@ -89,11 +85,6 @@ final class H2Transactions {
     idLimit.setAccessible(true);
     undoLogs = classes.field("mvstore.tx.TransactionStore", "undoLogs");
     transactionId = classes.field("mvstore.tx.Transaction", "transactionId");
-    listener = classes.field("mvstore.tx.Transaction", "listener");
-    onRollback =
-        listener
-            .getType()
-            .getMethod("onRollback", classes.type("mvstore.MVMap"), Object.class, value, value);
     lateMarker = lateMarker(classes);
   }
 
@@ -216,23 +207,7 @@ final class H2Transactions {
           && holdsRow(transaction, record, table);
     }
 
-    /**
-     * Restores the row of a transaction's last undo record, and leaves the record in the log.
-     *
-     * @return an action that runs the row's triggers
-     */
-    @SuppressWarnings("unchecked")
-    Runnable restoreLastRow(int transaction, Map<?, ?> table) {
-      Object record = Objects.requireNonNull(lastRecord(transaction));
-      Object key = read(changedKey, record);
-      Object restored = read(oldValue, record);
-      Object replaced =
-          restored == null ? table.remove(key) : ((Map<Object, Object>) table).put(key, restored);
-      Object session = read(listener, call(getTransaction, transactions, transaction));
-      return () -> run(onRollback, session, table, key, replaced, restored);
-    }
-
-    Map<?, ?> undoLog(int transaction) {
+    private Map<?, ?> undoLog(int transaction) {
       return ((Map<?, ?>[]) read(undoLogs, transactions))[transaction];
     }
 
@@ -256,7 +231,8 @@ final class H2Transactions {
         return () -> {};
       }
       // A thread may commit the prepared transaction of another session, so the session does not
-      // identify the commit. But it is the only one that stays unmarked.
+      // identify the commit. Other threads will mark their commits, so the commit that stays
+      // unmarked belongs to this thread.
       List<Integer> ids =
           committing.stream().map(one -> (Integer) read(transactionId, one)).toList();
       while (ids.size() > 1) {

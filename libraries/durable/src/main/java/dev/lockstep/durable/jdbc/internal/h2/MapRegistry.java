@@ -24,13 +24,12 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
   private final RollbackThreads threads;
   private final RollbackGuard rollbacks;
 
-  private MapRegistry(H2Internals h2, Object database, H2Transactions.Store transactions) {
-    Object store = h2.store(database);
+  private MapRegistry(H2Internals h2, Object store, H2Transactions.Store transactions) {
     this.original = h2.maps(store);
     this.storeLock = h2.storeLock(store);
     this.threads = new RollbackThreads(h2, transactions, h2.storeLock(store));
-    this.rollbacks = new RollbackGuard(h2, database, threads);
-    this.snapshot = new ConsistentSnapshot(h2, store, original, transactions, rollbacks);
+    this.rollbacks = new RollbackGuard(transactions, threads, h2.closedMap());
+    this.snapshot = new ConsistentSnapshot(h2, store, original, transactions, rollbacks, threads);
   }
 
   /** Installs a registry in the store of a database, unless the store already has one. */
@@ -45,7 +44,7 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
       if (!isInstalled(h2, store)) {
         H2Transactions.Store transactions = h2.transactions(database);
         transactions.completeRecoveredCommits();
-        MapRegistry registry = new MapRegistry(h2, database, transactions);
+        MapRegistry registry = new MapRegistry(h2, store, transactions);
         h2.replaceMaps(store, registry);
         registry.original.values().forEach(registry.threads::observe);
       }

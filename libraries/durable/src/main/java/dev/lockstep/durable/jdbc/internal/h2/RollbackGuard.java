@@ -1,6 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Keeps a rollback from restoring a row twice. This class is thread-safe.
@@ -8,8 +9,7 @@ import java.util.Map;
  * <p>H2 restores a row, which unlocks it, and then removes the row's undo record. If a snapshot has
  * replaced the root of the undo log in the meantime, H2 repeats both steps, and overwrites what
  * another transaction has written to the row. H2 looks up the table each time, and skips a closed
- * one. This class therefore answers the repeated lookup with a closed map. It gives the same answer
- * after it has restored a row itself, for {@link RollbackTriggers}.
+ * one. This class therefore answers the repeated lookup with a closed map.
  */
 final class RollbackGuard {
   private static final String ROLLBACK_CLASS = "org.h2.mvstore.tx.RollbackDecisionMaker";
@@ -18,19 +18,17 @@ final class RollbackGuard {
   /** The number of H2's methods between a rollback and the {@link MapRegistry}. */
   private static final int LOOKUP_DEPTH = 2;
 
-  private final H2Internals h2;
-  private final Object database;
   private final H2Transactions.Store transactions;
   private final RollbackThreads threads;
+  private final Map<?, ?> closedMap;
 
-  /** Whether a snapshot may have disturbed a rollback. */
+  /** Whether a snapshot may have disturbed a rollback. Otherwise, lookups need no check. */
   private volatile boolean isActive;
 
-  RollbackGuard(H2Internals h2, Object database, RollbackThreads threads) {
-    this.h2 = h2;
-    this.database = database;
-    this.transactions = h2.transactions(database);
+  RollbackGuard(H2Transactions.Store transactions, RollbackThreads threads, Map<?, ?> closedMap) {
+    this.transactions = transactions;
     this.threads = threads;
+    this.closedMap = closedMap;
   }
 
   void beforeSnapshot() {
@@ -43,25 +41,16 @@ final class RollbackGuard {
 
   /** Returns the map that H2 should use when it looks up a table. */
   Map<?, ?> lookUp(int id, Map<?, ?> table) {
-    Integer transaction = threads.transactionOfCurrentThread().orElse(null);
-    if (transaction == null) {
+    if (!isActive) {
       return table;
     }
-    Map<?, ?> undoLog = transactions.undoLog(transaction);
-    boolean holdsLock = h2.isLockedByCurrentThread(undoLog);
+    Optional<Integer> transaction = threads.transactionOfCurrentThread();
     // Reading the undo log looks up tables too, so the caller must be tested first.
-    if (!(isActive || holdsLock) || !isCalledByRollback() || h2.isClosed(table)) {
-      return table;
-    }
-    if (!transactions.holdsLastRow(transaction, id, table)) {
-      return h2.closedMap();
-    }
-    if (holdsLock && h2.triggers().existFor(database, table)) {
-      Runnable triggers = transactions.restoreLastRow(transaction, table);
-      h2.triggers().runUnlocked(triggers, undoLog, transactions.emptyRecord());
-      return h2.closedMap();
-    }
-    return table;
+    return transaction.isPresent()
+            && isCalledByRollback()
+            && !transactions.holdsLastRow(transaction.get(), id, table)
+        ? closedMap
+        : table;
   }
 
   private static boolean isCalledByRollback() {

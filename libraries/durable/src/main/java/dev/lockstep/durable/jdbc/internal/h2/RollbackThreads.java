@@ -1,6 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,10 @@ final class RollbackThreads {
   private final H2Transactions.Store transactions;
   private final ReentrantLock storeLock;
   private final Map<Integer, Search> latestSearches = new ConcurrentHashMap<>();
+
+  /** The thread that has last locked an undo log for a rollback, by the transaction's id. */
+  private final Map<Integer, Thread> lockOwners = new ConcurrentHashMap<>();
+
   private final AtomicLong searchCount = new AtomicLong();
 
   RollbackThreads(H2Internals h2, H2Transactions.Store transactions, ReentrantLock storeLock) {
@@ -32,18 +37,31 @@ final class RollbackThreads {
   /** Starts to observe a map if it is an undo log. */
   void observe(Map<?, ?> map) {
     if (h2.isUndoLog(map)) {
-      h2.observeSearches(map, this::onSearch);
+      h2.observeSearches(map, key -> onSearch(map, key));
     }
   }
 
-  private void onSearch(Object undoKey) {
+  private void onSearch(Map<?, ?> undoLog, Object undoKey) {
     int transaction = transactions.ownerOf(undoKey);
     // A snapshot searches the undo logs of all threads.
     if (!storeLock.isHeldByCurrentThread() && transactions.isRollingBack(transaction)) {
       long threadId = Thread.currentThread().threadId();
       latestSearches.put(
           transaction, new Search(transaction, threadId, searchCount.incrementAndGet()));
+      if (h2.isLockedByCurrentThread(undoLog)) {
+        lockOwners.put(transaction, Thread.currentThread());
+      }
     }
+  }
+
+  /**
+   * Returns the threads that may hold the lock of an undo log, and that wait for the store's lock
+   * without a timeout.
+   */
+  List<Thread> blockedLockOwners() {
+    return lockOwners.values().stream()
+        .filter(one -> one.getState() == Thread.State.WAITING && storeLock.hasQueuedThread(one))
+        .toList();
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.lockstep.durable.jdbc.internal.h2;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.write;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -11,21 +12,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the triggers of a rollback without the lock of its undo log. This class is thread-safe.
+ * Lets a snapshot include an undo log that a rollback has locked. This class is thread-safe.
  *
  * <p>If a rollback has had to wait for its undo log, H2 keeps the log locked while it restores the
- * next row and runs its triggers. A trigger that commits on another connection would then deadlock
- * with a snapshot, or write a snapshot that still has the undo record of the restored row.
+ * next row and runs its triggers. Both steps can take a snapshot, or wait for the snapshot of
+ * another thread. The rollback cannot continue until that snapshot is complete, so the snapshot may
+ * change the log and its lock temporarily. Each method returns an action that reverts its change.
  */
-final class RollbackTriggers {
-  private final Method getStore;
-  private final Method getTable;
-  private final Method getTriggers;
-  private final Method getName;
+final class LockedUndoLogs {
   private final Method getRoot;
   private final Method getRootPage;
   private final Method lockRoot;
   private final Method unlockWithPage;
+  private final Field ownerId;
   private final Field version;
   private final Method copyPage;
   private final Method isLeaf;
@@ -35,17 +34,14 @@ final class RollbackTriggers {
   private final Method setValue;
   private final Method removePage;
 
-  RollbackTriggers(H2Reflection classes) throws ReflectiveOperationException {
+  LockedUndoLogs(H2Reflection classes) throws ReflectiveOperationException {
     Class<?> page = classes.type("mvstore.Page");
     Class<?> root = classes.type("mvstore.RootReference");
-    getStore = classes.method("engine.Database", "getStore");
-    getTable = classes.method("mvstore.db.Store", "getTable", String.class);
-    getTriggers = classes.method("table.Table", "getTriggers");
-    getName = classes.method("mvstore.MVMap", "getName");
     getRoot = classes.method("mvstore.MVMap", "getRoot");
     getRootPage = classes.method("mvstore.MVMap", "getRootPage");
     lockRoot = classes.method("mvstore.MVMap", "lockRoot", root, int.class);
     unlockWithPage = classes.method("mvstore.MVMap", "unlockRoot", page);
+    ownerId = classes.field("mvstore.RootReference", "ownerId");
     version = classes.field("mvstore.RootReference", "version");
     copyPage = classes.method("mvstore.Page", "copy");
     isLeaf = classes.method("mvstore.Page", "isLeaf");
@@ -56,28 +52,36 @@ final class RollbackTriggers {
     removePage = classes.method("mvstore.Page", "removePage", long.class);
   }
 
-  /** Returns whether a map holds the rows of a table that has triggers. */
-  boolean existFor(Object database, Map<?, ?> map) {
-    Object name = call(getName, map);
-    Object table = name == null ? null : call(getTable, call(getStore, database), name);
-    return table != null && call(getTriggers, table) != null;
+  /**
+   * Transfers the lock of a log to the current thread if the given thread owns it. That thread must
+   * stay blocked until the transfer is reverted.
+   */
+  Runnable borrowLock(Map<?, ?> undoLog, Thread blocked) {
+    Object root = call(getRoot, undoLog);
+    if ((Long) read(ownerId, root) != blocked.threadId()) {
+      return () -> {};
+    }
+    write(ownerId, root, Thread.currentThread().threadId());
+    return () -> write(ownerId, call(getRoot, undoLog), blocked.threadId());
   }
 
   /**
-   * Unlocks an undo log, runs the triggers, and locks the log again. In the meantime, the log is a
-   * copy whose last record is empty. An ordinary change of the record would free pages that the
-   * interrupted rollback frees again.
+   * Replaces the last record of a log that the current thread has locked. Changing the record with
+   * {@code put} would free pages that H2 frees again when the rollback continues.
    */
-  void runUnlocked(Runnable triggers, Map<?, ?> undoLog, Object emptyRecord) {
-    List<Object> copies = copyWithLastValue(call(getRootPage, undoLog), emptyRecord);
-    run(unlockWithPage, undoLog, copies.getLast());
-    try {
-      triggers.run();
-    } finally {
-      // H2 replaces the copy with its own result when it releases this lock.
-      Object root = call(lockRoot, undoLog, call(getRoot, undoLog), 1);
-      copies.forEach(page -> run(removePage, page, read(version, root)));
-    }
+  Runnable replaceLastRecord(Map<?, ?> undoLog, Object record) {
+    Object original = call(getRootPage, undoLog);
+    List<Object> copies = copyWithLastValue(original, record);
+    setRootPage(undoLog, copies.getLast());
+    return () -> {
+      setRootPage(undoLog, original);
+      copies.forEach(page -> run(removePage, page, read(version, call(getRoot, undoLog))));
+    };
+  }
+
+  private void setRootPage(Map<?, ?> undoLog, Object page) {
+    run(lockRoot, undoLog, call(getRoot, undoLog), 1);
+    run(unlockWithPage, undoLog, page);
   }
 
   /** Copies a tree with another last value, and returns the new pages from the leaf upward. */
