@@ -195,7 +195,7 @@ public final class MessageRecorder implements TlcCompatibility.Listener {
     return outOfMemory;
   }
 
-  /** Returns the texts of some threads' errors other than violations, oldest first. */
+  /** Returns the error messages of the included threads, oldest first, without violations. */
   public synchronized List<String> errors(Predicate<Thread> isIncluded) {
     return errors.stream()
         .filter(error -> isIncluded.test(error.thread()))

@@ -218,7 +218,7 @@ public abstract class CancellableChecker extends ModelChecker {
   @Override
   public synchronized boolean setErrState(
       TLCState state, @Nullable TLCState next, boolean keep, int code) {
-    // If TLC continues after violations, it would print a run for each worker that fails.
+    // Accept only the first failure. With -continue, TLC would print a run for each failed worker.
     if (firstFailedThread != null || !super.setErrState(state, next, keep, code)) {
       return false;
     }
@@ -271,7 +271,10 @@ public abstract class CancellableChecker extends ModelChecker {
     notifyAll();
   }
 
-  /** Closes the trace files of the workers. TLC leaves them open, which keeps their disk space. */
+  /**
+   * Closes the trace files of the workers. TLC leaves them open, so deleting them would not free
+   * their disk space.
+   */
   void closeTraceFiles() {
     for (IWorker worker : workers) {
       if (!isLiveThread(worker)) {
