@@ -22,6 +22,7 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RootReference;
+import org.h2.mvstore.db.MVTable;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,7 +149,7 @@ class H2RollbackTest {
     execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
     planDepositAndCrash("bank");
 
-    rollBackWithLockedUndoLog();
+    startRollbackWithLockedUndoLog().get();
 
     assertOnlyDepositRemains();
     assertRecoveryKeepsDeposit();
@@ -173,11 +174,29 @@ class H2RollbackTest {
             copyFile("bank");
           });
 
-      rollBackWithLockedUndoLog();
+      startRollbackWithLockedUndoLog().get();
     }
 
     assertOnlyDepositRemains();
     assertRecoveryKeepsDeposit();
+  }
+
+  @Test
+  void a_writer_can_take_a_snapshot_while_a_rollback_waits_for_its_table() throws Exception {
+    execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
+    MVTable account =
+        (MVTable) session().getDatabase().getMainSchema().getTableOrView(session(), "ACCOUNT");
+    MVMap<?, ?> table = store().openMap(account.getMapName());
+    lock(table);
+    FutureTask<Boolean> rollback = startRollbackWithLockedUndoLog();
+    Waiting.until(() -> isLocked(undoLog()));
+
+    store().commit();
+
+    unlock(table);
+    rollback.get();
+    execute(other, "UPDATE account SET balance = 100 WHERE id = 2");
+    assertOnlyDepositRemains();
   }
 
   private static void startAndAwaitPause(Runnable task) throws Exception {
@@ -189,22 +208,45 @@ class H2RollbackTest {
     Files.copy(directory.resolve(database + ".mv.db"), directory.resolve("crashed.mv.db"));
   }
 
-  private void rollBackWithLockedUndoLog() throws Exception {
-    SessionLocal session = (SessionLocal) slow.unwrap(JdbcConnection.class).getSession();
-    MVStore store = session.getDatabase().getStore().getMvStore();
-    MVMap<?, ?> undoLog = store.openMap("undoLog." + session.getTransaction().getId());
+  /** A rollback that finds its undo log locked takes that lock while it restores the next row. */
+  private FutureTask<Boolean> startRollbackWithLockedUndoLog() throws Exception {
     FutureTask<Boolean> rollback =
         new FutureTask<>(() -> slow.createStatement().execute("ROLLBACK"));
+    MVMap<?, ?> undoLog = undoLog();
+    lock(undoLog);
+    startAndAwaitPause(rollback);
+    unlock(undoLog);
+    return rollback;
+  }
 
-    // A rollback that finds its undo log locked takes that lock while it restores the next row.
+  private static void lock(MVMap<?, ?> map) throws NoSuchMethodException {
     ReflectionSupport.invokeMethod(
         MVMap.class.getDeclaredMethod("lockRoot", RootReference.class, int.class),
-        undoLog,
-        undoLog.flushAndGetRoot(),
+        map,
+        map.flushAndGetRoot(),
         1);
-    startAndAwaitPause(rollback);
-    ReflectionSupport.invokeMethod(MVMap.class.getDeclaredMethod("unlockRoot"), undoLog);
-    rollback.get();
+  }
+
+  private static void unlock(MVMap<?, ?> map) throws NoSuchMethodException {
+    ReflectionSupport.invokeMethod(MVMap.class.getDeclaredMethod("unlockRoot"), map);
+  }
+
+  private static boolean isLocked(MVMap<?, ?> map) throws NoSuchMethodException {
+    return (Boolean)
+        ReflectionSupport.invokeMethod(
+            RootReference.class.getDeclaredMethod("isLocked"), map.getRoot());
+  }
+
+  private MVMap<?, ?> undoLog() {
+    return store().openMap("undoLog." + session().getTransaction().getId());
+  }
+
+  private MVStore store() {
+    return session().getDatabase().getStore().getMvStore();
+  }
+
+  private SessionLocal session() {
+    return (SessionLocal) ((JdbcConnection) slow).getSession();
   }
 
   @Test

@@ -95,6 +95,24 @@ class H2SnapshotTest {
   }
 
   @Test
+  @Tag("ci")
+  void a_crash_keeps_the_last_commit_when_h2_reuses_space_in_the_file() throws Exception {
+    try (Connection connection = connect("bank")) {
+      H2Protection.install(connection);
+      createTables(connection);
+      DurableFixture.execute(connection, "SET WRITE_DELAY 0; SET RETENTION_TIME 0");
+      for (int total = 1; total <= 2 * COPIES; total++) {
+        DurableFixture.execute(connection, "UPDATE account SET balance = balance + 1 WHERE id = 0");
+        store(connection).executeFilestoreOperation(this::copyFile);
+        try (Connection copy = connect("copy")) {
+          assertThat(totalBalance(copy)).isEqualTo(total);
+          DurableFixture.execute(copy, "SHUTDOWN IMMEDIATELY");
+        }
+      }
+    }
+  }
+
+  @Test
   void a_file_is_protected_after_a_crash_during_a_commit() throws Exception {
     try (Connection connection = connect("bank")) {
       createTables(connection);

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   /**
-   * The longest wait for commits and rollbacks, during which no other commit can return. It does
-   * not apply to the marker of a visible commit.
+   * The longest wait for commits and rollbacks, during which no other commit can return. This limit
+   * does not apply while a snapshot waits for a visible commit to be marked in its undo log.
    */
   private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -130,7 +130,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   /**
    * Locks the tables before the undo logs, as a transaction does for a change. A rollback uses the
-   * opposite order, so this method gives up if there is one.
+   * opposite order, so this method gives up if there is one that is not blocked.
    */
   private boolean tryLock(List<Map<?, ?>> tables, List<Map<?, ?>> undoLogs) {
     for (Map<?, ?> table : tables) {
@@ -142,9 +142,8 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     if (mustWaitForTransaction()) {
       return false;
     }
-    for (Thread blocked : threads.blockedLockOwners()) {
-      undoLogs.forEach(log -> reversals.add(h2.lockedUndoLogs().borrowLock(log, blocked)));
-    }
+    // Otherwise, the next change would wait for the store's lock while H2 writes this snapshot.
+    h2.resetUnsavedMemory(store);
     return undoLogs.stream().allMatch(this::tryLockUndoLog);
   }
 
@@ -154,7 +153,11 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     while (true) {
       Object root = h2.tryLock(undoLog);
       if (root == null) {
-        if (!transactions.ending().isEmpty()) {
+        Runnable returnLock = h2.lockedUndoLogs().borrowLock(undoLog, threads::isBlocked);
+        if (returnLock != null) {
+          reversals.add(returnLock);
+          isHeldByRollback = true;
+        } else if (!transactions.ending().isEmpty()) {
           return false;
         }
       } else if (!undoLog.isEmpty() && mustWaitForTransaction()) {
@@ -209,11 +212,15 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
   }
 
   private void unlockAll() {
-    while (!locked.isEmpty()) {
+    while (!locked.isEmpty() && h2.isUndoLog(locked.getLast())) {
       h2.unlock(locked.removeLast());
     }
+    // A rollback that waits for a table must have its undo log back before it continues.
     while (!reversals.isEmpty()) {
       reversals.removeLast().run();
+    }
+    while (!locked.isEmpty()) {
+      h2.unlock(locked.removeLast());
     }
   }
 

@@ -38,6 +38,7 @@ final class H2Internals {
   private final Method getTransactionStore;
   private final Field maps;
   private final Field storeLock;
+  private final Field unsavedMemory;
   private final Method needStore;
   private final Field keyType;
   private final Method getValueType;
@@ -54,6 +55,7 @@ final class H2Internals {
   private final Method isLockedByCurrentThread;
   private final H2Transactions transactions;
   private final LockedUndoLogs lockedUndoLogs;
+  private final @Nullable FileHeaderPatch headerPatch;
   private final Map<?, ?> closedMap;
 
   H2Internals(H2Reflection classes) throws ReflectiveOperationException {
@@ -69,6 +71,7 @@ final class H2Internals {
     Method unused = classes.method("mvstore.MVStore", SNAPSHOT_METHOD, long.class);
     maps = classes.field("mvstore.MVStore", "maps");
     storeLock = classes.field("mvstore.MVStore", "storeLock");
+    unsavedMemory = classes.field("mvstore.MVStore", "unsavedMemory");
     needStore = classes.method("mvstore.MVStore", "needStore");
 
     Class<?> root = classes.type("mvstore.RootReference");
@@ -89,6 +92,7 @@ final class H2Internals {
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
     lockedUndoLogs = new LockedUndoLogs(classes);
+    headerPatch = FileHeaderPatch.of(classes);
 
     Object builder = classes.type("mvstore.MVStore$Builder").getConstructor().newInstance();
     Object inMemory = call(classes.method("mvstore.MVStore$Builder", "open"), builder);
@@ -147,6 +151,17 @@ final class H2Internals {
 
   void replaceMaps(Object store, MapRegistry replacement) {
     write(maps, store, replacement);
+  }
+
+  void patchFileHeader(Object store) {
+    if (headerPatch != null) {
+      headerPatch.install(store);
+    }
+  }
+
+  /** Resets the count of unsaved bytes. While it is high, changes wait for the store's lock. */
+  void resetUnsavedMemory(Object store) {
+    write(unsavedMemory, store, 0);
   }
 
   /** Makes each search of a map pass its key to an observer, on the thread that searches. */

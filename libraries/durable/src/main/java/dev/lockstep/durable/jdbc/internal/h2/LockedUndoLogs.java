@@ -10,9 +10,12 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a snapshot include an undo log that a rollback has locked. This class is thread-safe.
+ * Lets a snapshot include an undo log that a rollback has locked. The caller must hold the store's
+ * lock.
  *
  * <p>If a rollback has had to wait for its undo log, H2 keeps the log locked while it restores the
  * next row and runs its triggers. Both steps can take a snapshot, or wait for the snapshot of
@@ -53,16 +56,18 @@ final class LockedUndoLogs {
   }
 
   /**
-   * Transfers the lock of a log to the current thread if the given thread owns it. That thread must
-   * stay blocked until the transfer is reverted.
+   * Transfers the lock of a log to the current thread, or returns null if its owner is not blocked.
+   *
+   * @param isBlocked tests whether the thread with an id stays blocked during the snapshot
    */
-  Runnable borrowLock(Map<?, ?> undoLog, Thread blocked) {
+  @Nullable Runnable borrowLock(Map<?, ?> undoLog, LongPredicate isBlocked) {
     Object root = call(getRoot, undoLog);
-    if ((Long) read(ownerId, root) != blocked.threadId()) {
-      return () -> {};
+    long owner = (Long) read(ownerId, root);
+    if (!isBlocked.test(owner) || !root.equals(call(getRoot, undoLog))) {
+      return null;
     }
     write(ownerId, root, Thread.currentThread().threadId());
-    return () -> write(ownerId, call(getRoot, undoLog), blocked.threadId());
+    return () -> write(ownerId, call(getRoot, undoLog), owner);
   }
 
   /**
@@ -84,7 +89,10 @@ final class LockedUndoLogs {
     run(unlockWithPage, undoLog, page);
   }
 
-  /** Copies a tree with another last value, and returns the new pages from the leaf upward. */
+  /**
+   * Copies the path to the last leaf and replaces that leaf's last value. Returns the copies,
+   * beginning with the leaf.
+   */
   private List<Object> copyWithLastValue(Object page, Object value) {
     List<Object> copies = new ArrayList<>();
     Object copy = call(copyPage, page);

@@ -42,6 +42,7 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
     storeLock.lock();
     try {
       if (!isInstalled(h2, store)) {
+        h2.patchFileHeader(store);
         H2Transactions.Store transactions = h2.transactions(database);
         transactions.completeRecoveredCommits();
         MapRegistry registry = new MapRegistry(h2, store, transactions);

@@ -12,7 +12,6 @@ import java.util.Optional;
  * one. This class therefore answers the repeated lookup with a closed map.
  */
 final class RollbackGuard {
-  private static final String ROLLBACK_CLASS = "org.h2.mvstore.tx.RollbackDecisionMaker";
   private static final String OWN_PACKAGE = RollbackGuard.class.getPackageName();
 
   /** The number of H2's methods between a rollback and the {@link MapRegistry}. */
@@ -62,6 +61,6 @@ final class RollbackGuard {
                     .dropWhile(name -> name.startsWith(OWN_PACKAGE))
                     .skip(LOOKUP_DEPTH)
                     .limit(1)
-                    .anyMatch(ROLLBACK_CLASS::equals));
+                    .anyMatch(RollbackThreads.ROLLBACK_CLASS::equals));
   }
 }

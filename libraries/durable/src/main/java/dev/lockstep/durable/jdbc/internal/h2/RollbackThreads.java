@@ -1,12 +1,12 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
  * Tracks which thread is rolling back which transaction. This class is thread-safe.
@@ -16,16 +16,15 @@ import java.util.concurrent.locks.ReentrantLock;
  * record before it restores the row, and this class observes those searches.
  */
 final class RollbackThreads {
-  private record Search(int transaction, long threadId, long sequenceNumber) {}
+  /** The class of H2 that restores a row. */
+  static final String ROLLBACK_CLASS = "org.h2.mvstore.tx.RollbackDecisionMaker";
+
+  private record Search(int transaction, Thread thread, long sequenceNumber) {}
 
   private final H2Internals h2;
   private final H2Transactions.Store transactions;
   private final ReentrantLock storeLock;
   private final Map<Integer, Search> latestSearches = new ConcurrentHashMap<>();
-
-  /** The thread that has last locked an undo log for a rollback, by the transaction's id. */
-  private final Map<Integer, Thread> lockOwners = new ConcurrentHashMap<>();
-
   private final AtomicLong searchCount = new AtomicLong();
 
   RollbackThreads(H2Internals h2, H2Transactions.Store transactions, ReentrantLock storeLock) {
@@ -37,31 +36,18 @@ final class RollbackThreads {
   /** Starts to observe a map if it is an undo log. */
   void observe(Map<?, ?> map) {
     if (h2.isUndoLog(map)) {
-      h2.observeSearches(map, key -> onSearch(map, key));
+      h2.observeSearches(map, this::onSearch);
     }
   }
 
-  private void onSearch(Map<?, ?> undoLog, Object undoKey) {
+  private void onSearch(Object undoKey) {
     int transaction = transactions.ownerOf(undoKey);
     // A snapshot searches the undo logs of all threads.
     if (!storeLock.isHeldByCurrentThread() && transactions.isRollingBack(transaction)) {
-      long threadId = Thread.currentThread().threadId();
       latestSearches.put(
-          transaction, new Search(transaction, threadId, searchCount.incrementAndGet()));
-      if (h2.isLockedByCurrentThread(undoLog)) {
-        lockOwners.put(transaction, Thread.currentThread());
-      }
+          transaction,
+          new Search(transaction, Thread.currentThread(), searchCount.incrementAndGet()));
     }
-  }
-
-  /**
-   * Returns the threads that may hold the lock of an undo log, and that wait for the store's lock
-   * without a timeout.
-   */
-  List<Thread> blockedLockOwners() {
-    return lockOwners.values().stream()
-        .filter(one -> one.getState() == Thread.State.WAITING && storeLock.hasQueuedThread(one))
-        .toList();
   }
 
   /**
@@ -69,10 +55,36 @@ final class RollbackThreads {
    * started one rollback within another, this is the inner one.
    */
   Optional<Integer> transactionOfCurrentThread() {
-    long threadId = Thread.currentThread().threadId();
+    Thread thread = Thread.currentThread();
     return latestSearches.values().stream()
-        .filter(one -> one.threadId() == threadId && transactions.isRollingBack(one.transaction()))
+        .filter(one -> one.thread().equals(thread) && transactions.isRollingBack(one.transaction()))
         .max(Comparator.comparingLong(Search::sequenceNumber))
         .map(Search::transaction);
+  }
+
+  /**
+   * Returns whether the thread of a rollback cannot continue before a snapshot is complete. The
+   * caller must hold the locks of the store and of all tables.
+   */
+  boolean isBlocked(long threadId) {
+    return latestSearches.values().stream()
+        .map(Search::thread)
+        .filter(thread -> thread.threadId() == threadId)
+        .anyMatch(thread -> waitsForStore(thread) || waitsForTable(thread));
+  }
+
+  private boolean waitsForStore(Thread thread) {
+    // A wait with a timeout could end during the snapshot.
+    return thread.getState() == Thread.State.WAITING && storeLock.hasQueuedThread(thread);
+  }
+
+  private static boolean waitsForTable(Thread thread) {
+    // H2 polls for the lock in MVMap.lockRoot, which a rollback calls through MVMap.operate.
+    return thread.getState() == Thread.State.TIMED_WAITING
+        && Stream.of(thread.getStackTrace())
+            .dropWhile(frame -> !frame.getMethodName().equals("lockRoot"))
+            .skip(2)
+            .limit(1)
+            .anyMatch(frame -> frame.getClassName().equals(ROLLBACK_CLASS));
   }
 }

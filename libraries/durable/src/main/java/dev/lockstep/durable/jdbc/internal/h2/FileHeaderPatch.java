@@ -1,0 +1,89 @@
+package dev.lockstep.durable.jdbc.internal.h2;
+
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.write;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the file header of H2 2.5 point to the newest chunk. This class is thread-safe.
+ *
+ * <p>If recovery could not find a new chunk otherwise, H2 rewrites the header. Version 2.5 does so
+ * before it has updated its reference to the last chunk, so a crash loses the commits in that chunk
+ * and in the following ones.
+ */
+final class FileHeaderPatch {
+  private static final int AFFECTED_MINOR_VERSION = 5;
+
+  /** H2 removes this entry after it has written a chunk, and before it writes the header. */
+  private static final String CLEAN_SHUTDOWN = "clean";
+
+  private final Method getFileStore;
+  private final Field header;
+  private final Field writeLock;
+  private final Field chunks;
+  private final Field lastChunk;
+  private final Field buffer;
+  private final Method isAllocated;
+
+  private FileHeaderPatch(H2Reflection classes) throws ReflectiveOperationException {
+    getFileStore = classes.method("mvstore.MVStore", "getFileStore");
+    header = classes.field("mvstore.FileStore", "storeHeader");
+    writeLock = classes.field("mvstore.FileStore", "saveChunkLock");
+    chunks = classes.field("mvstore.FileStore", "chunks");
+    lastChunk = classes.field("mvstore.FileStore", "lastChunk");
+    buffer = classes.field("mvstore.Chunk", "buffer");
+    isAllocated = classes.method("mvstore.Chunk", "isAllocated");
+  }
+
+  /** Returns the patch, or null if this version of H2 does not need it. */
+  static @Nullable FileHeaderPatch of(H2Reflection classes) throws ReflectiveOperationException {
+    int minorVersion = classes.field("engine.Constants", "VERSION_MINOR").getInt(null);
+    return minorVersion == AFFECTED_MINOR_VERSION ? new FileHeaderPatch(classes) : null;
+  }
+
+  void install(Object store) {
+    Object file = call(getFileStore, store);
+    if (file == null) {
+      return;
+    }
+    Lock lock = (Lock) read(writeLock, file);
+    lock.lock();
+    try {
+      write(header, file, new Header(file));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @SuppressWarnings("serial")
+  private final class Header extends HashMap<Object, Object> {
+    private final Object file;
+
+    Header(Object file) {
+      super((Map<?, ?>) read(header, file));
+      this.file = file;
+      // The header may already be wrong. This entry makes H2 rewrite it after the next chunk.
+      put(CLEAN_SHUTDOWN, 0);
+    }
+
+    @Override
+    public @Nullable Object remove(Object key) {
+      if (key.equals(CLEAN_SHUTDOWN)) {
+        for (Object chunk : ((Map<?, ?>) read(chunks, file)).values()) {
+          // Only the chunk that has just been written has both a buffer and a place in the file.
+          if (read(buffer, chunk) != null && (Boolean) call(isAllocated, chunk)) {
+            write(lastChunk, file, chunk);
+          }
+        }
+      }
+      return super.remove(key);
+    }
+  }
+}
