@@ -16,15 +16,14 @@ import java.sql.SQLException;
  * CREATE ALIAS PROTECT_FILE FOR 'dev.lockstep.durable.jdbc.H2Protection.install'
  * }</pre>
  *
- * <p>Then add {@code ;INIT=CALL PUBLIC.PROTECT_FILE()} to the JDBC URL. Without a {@code Durable},
- * also add {@code ;WRITE_DELAY=0}, or a crash loses the last commits.
+ * <p>Then add {@code ;INIT=CALL PUBLIC.PROTECT_FILE()} to the JDBC URL.
  */
 public final class H2Protection {
   private H2Protection() {}
 
   /**
-   * Protects the file of a connection's database until H2 closes that file. The method may be
-   * called repeatedly.
+   * Protects the file of a connection's database until H2 closes that file, and sets its write
+   * delay to 0. The method may be called repeatedly.
    *
    * @throws SQLException if another process serves the database, if the version of H2 is not
    *     supported, or if H2's store is not accessible

@@ -100,7 +100,7 @@ class H2SnapshotTest {
     try (Connection connection = connect("bank")) {
       H2Protection.install(connection);
       createTables(connection);
-      DurableFixture.execute(connection, "SET WRITE_DELAY 0; SET RETENTION_TIME 0");
+      DurableFixture.execute(connection, "SET RETENTION_TIME 0");
       for (int total = 1; total <= 2 * COPIES; total++) {
         DurableFixture.execute(connection, "UPDATE account SET balance = balance + 1 WHERE id = 0");
         store(connection).executeFilestoreOperation(this::copyFile);

@@ -130,7 +130,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   /**
    * Locks the tables before the undo logs, as a transaction does for a change. A rollback uses the
-   * opposite order, so this method gives up if there is one that is not blocked.
+   * opposite order, so this method gives up if a rollback holds an undo log and can still continue.
    */
   private boolean tryLock(List<Map<?, ?>> tables, List<Map<?, ?>> undoLogs) {
     for (Map<?, ?> table : tables) {
@@ -142,7 +142,7 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     if (mustWaitForTransaction()) {
       return false;
     }
-    // Otherwise, the next change would wait for the store's lock while H2 writes this snapshot.
+    // Without this reset, the next change would wait until H2 has written this snapshot.
     h2.resetUnsavedMemory(store);
     return undoLogs.stream().allMatch(this::tryLockUndoLog);
   }

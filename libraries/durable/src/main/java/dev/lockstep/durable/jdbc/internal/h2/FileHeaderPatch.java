@@ -9,14 +9,15 @@ import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the file header of H2 2.5 point to the newest chunk. This class is thread-safe.
  *
- * <p>If recovery could not find a new chunk otherwise, H2 rewrites the header. Version 2.5 does so
- * before it has updated its reference to the last chunk, so a crash loses the commits in that chunk
- * and in the following ones.
+ * <p>H2 rewrites the header when it puts a chunk where recovery would not look for it. Version 2.5
+ * does so before it has updated its reference to the last chunk, so a crash loses the commits in
+ * that chunk and in the following ones.
  */
 final class FileHeaderPatch {
   private static final int AFFECTED_MINOR_VERSION = 5;
@@ -29,6 +30,7 @@ final class FileHeaderPatch {
   private final Field writeLock;
   private final Field chunks;
   private final Field lastChunk;
+  private final Field chunkId;
   private final Field buffer;
   private final Method isAllocated;
 
@@ -38,6 +40,7 @@ final class FileHeaderPatch {
     writeLock = classes.field("mvstore.FileStore", "saveChunkLock");
     chunks = classes.field("mvstore.FileStore", "chunks");
     lastChunk = classes.field("mvstore.FileStore", "lastChunk");
+    chunkId = classes.field("mvstore.Chunk", "id");
     buffer = classes.field("mvstore.Chunk", "buffer");
     isAllocated = classes.method("mvstore.Chunk", "isAllocated");
   }
@@ -62,6 +65,18 @@ final class FileHeaderPatch {
     }
   }
 
+  private void updateLastChunk(Object file) {
+    Map<?, ?> chunksById = (Map<?, ?>) read(chunks, file);
+    Object previous = read(lastChunk, file);
+    // The next id is nearly always right, which saves a search of all chunks.
+    Object next = previous == null ? null : chunksById.get((Integer) read(chunkId, previous) + 1);
+    Stream.concat(Stream.ofNullable(next), chunksById.values().stream())
+        // Only the chunk that has just been written has both a buffer and a place in the file.
+        .filter(chunk -> read(buffer, chunk) != null && (Boolean) call(isAllocated, chunk))
+        .findFirst()
+        .ifPresent(chunk -> write(lastChunk, file, chunk));
+  }
+
   @SuppressWarnings("serial")
   private final class Header extends HashMap<Object, Object> {
     private final Object file;
@@ -76,12 +91,7 @@ final class FileHeaderPatch {
     @Override
     public @Nullable Object remove(Object key) {
       if (key.equals(CLEAN_SHUTDOWN)) {
-        for (Object chunk : ((Map<?, ?>) read(chunks, file)).values()) {
-          // Only the chunk that has just been written has both a buffer and a place in the file.
-          if (read(buffer, chunk) != null && (Boolean) call(isAllocated, chunk)) {
-            write(lastChunk, file, chunk);
-          }
-        }
+        updateLastChunk(file);
       }
       return super.remove(key);
     }

@@ -66,6 +66,8 @@ public final class H2File {
       database = h2.database(connection);
       if (database != null) {
         MapRegistry.install(h2, database);
+        // Delayed writes lose commits in a crash, and H2 2.5 can then damage the file.
+        h2.disableWriteDelay(database);
       }
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
       throw new SQLException(unprotectedMessage(e), e);

@@ -33,6 +33,7 @@ final class H2Internals {
   private final Method getSession;
   private final Field embeddedSession;
   private final Method getDatabase;
+  private final Method setWriteDelay;
   private final Method getStore;
   private final Method getMvStore;
   private final Method getTransactionStore;
@@ -64,6 +65,7 @@ final class H2Internals {
     getSession = classes.method("jdbc.JdbcConnection", "getSession");
     embeddedSession = classes.field("engine.SessionRemote", "embedded");
     getDatabase = classes.method("engine.SessionLocal", "getDatabase");
+    setWriteDelay = classes.method("engine.Database", "setWriteDelay", int.class);
     getStore = classes.method("engine.Database", "getStore");
     getMvStore = classes.method("mvstore.db.Store", "getMvStore");
     getTransactionStore = classes.method("mvstore.db.Store", "getTransactionStore");
@@ -122,6 +124,11 @@ final class H2Internals {
       session = read(embeddedSession, session);
     }
     return getDatabase.getDeclaringClass().isInstance(session) ? call(getDatabase, session) : null;
+  }
+
+  /** Makes each commit wait for the file. Unlike the SQL statement, this needs no admin rights. */
+  void disableWriteDelay(Object database) {
+    run(setWriteDelay, database, 0);
   }
 
   Object store(Object database) {

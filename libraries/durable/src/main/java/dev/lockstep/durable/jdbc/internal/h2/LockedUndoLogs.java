@@ -58,7 +58,7 @@ final class LockedUndoLogs {
   /**
    * Transfers the lock of a log to the current thread, or returns null if its owner is not blocked.
    *
-   * @param isBlocked tests whether the thread with an id stays blocked during the snapshot
+   * @param isBlocked tests whether the thread with the given id stays blocked during the snapshot
    */
   @Nullable Runnable borrowLock(Map<?, ?> undoLog, LongPredicate isBlocked) {
     Object root = call(getRoot, undoLog);
