@@ -2,6 +2,8 @@ package dev.lockstep.durable.jdbc;
 
 import static dev.lockstep.durable.jdbc.DurableFixture.execute;
 import static dev.lockstep.durable.jdbc.DurableFixture.text;
+import static dev.lockstep.durable.jdbc.EmbeddedH2.session;
+import static dev.lockstep.durable.jdbc.EmbeddedH2.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -17,10 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import org.h2.api.Trigger;
-import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
-import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RootReference;
 import org.h2.mvstore.db.MVTable;
 import org.h2.tools.Server;
@@ -185,13 +184,14 @@ class H2RollbackTest {
   void a_writer_can_take_a_snapshot_while_a_rollback_waits_for_its_table() throws Exception {
     execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
     MVTable account =
-        (MVTable) session().getDatabase().getMainSchema().getTableOrView(session(), "ACCOUNT");
-    MVMap<?, ?> table = store().openMap(account.getMapName());
+        (MVTable)
+            session(slow).getDatabase().getMainSchema().getTableOrView(session(slow), "ACCOUNT");
+    MVMap<?, ?> table = store(slow).openMap(account.getMapName());
     lock(table);
     FutureTask<Boolean> rollback = startRollbackWithLockedUndoLog();
     Waiting.until(() -> isLocked(undoLog()));
 
-    store().commit();
+    store(slow).commit();
 
     unlock(table);
     rollback.get();
@@ -238,15 +238,7 @@ class H2RollbackTest {
   }
 
   private MVMap<?, ?> undoLog() {
-    return store().openMap("undoLog." + session().getTransaction().getId());
-  }
-
-  private MVStore store() {
-    return session().getDatabase().getStore().getMvStore();
-  }
-
-  private SessionLocal session() {
-    return (SessionLocal) ((JdbcConnection) slow).getSession();
+    return store(slow).openMap("undoLog." + session(slow).getTransaction().getId());
   }
 
   @Test

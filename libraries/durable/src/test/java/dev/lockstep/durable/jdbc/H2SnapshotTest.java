@@ -1,5 +1,7 @@
 package dev.lockstep.durable.jdbc;
 
+import static dev.lockstep.durable.jdbc.EmbeddedH2.session;
+import static dev.lockstep.durable.jdbc.EmbeddedH2.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.durable.jdbc.internal.h2.H2File;
@@ -28,7 +30,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RootReference;
@@ -103,12 +104,36 @@ class H2SnapshotTest {
       DurableFixture.execute(connection, "SET RETENTION_TIME 0");
       for (int total = 1; total <= 2 * COPIES; total++) {
         DurableFixture.execute(connection, "UPDATE account SET balance = balance + 1 WHERE id = 0");
-        store(connection).executeFilestoreOperation(this::copyFile);
-        try (Connection copy = connect("copy")) {
-          assertThat(totalBalance(copy)).isEqualTo(total);
-          DurableFixture.execute(copy, "SHUTDOWN IMMEDIATELY");
-        }
+        assertThat(totalBalanceAfterCrash(connection)).isEqualTo(total);
       }
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_crash_keeps_the_commits_from_before_the_file_was_protected() throws Exception {
+    try (Connection connection = connect("bank")) {
+      createTables(connection);
+      DurableFixture.execute(connection, "SET WRITE_DELAY 0; SET RETENTION_TIME 0");
+      int total = 0;
+      // H2 2.5 soon writes a header that hides a commit. The other versions never do.
+      do {
+        DurableFixture.execute(connection, "UPDATE account SET balance = balance + 1 WHERE id = 0");
+        total++;
+      } while (total < COPIES && totalBalanceAfterCrash(connection) == total);
+
+      H2Protection.install(connection);
+
+      assertThat(totalBalanceAfterCrash(connection)).isEqualTo(total);
+    }
+  }
+
+  private long totalBalanceAfterCrash(Connection connection) throws SQLException {
+    store(connection).executeFilestoreOperation(this::copyFile);
+    try (Connection copy = connect("copy")) {
+      long total = totalBalance(copy);
+      DurableFixture.execute(copy, "SHUTDOWN IMMEDIATELY");
+      return total;
     }
   }
 
@@ -315,13 +340,5 @@ class H2SnapshotTest {
   private Connection connect(String name) throws SQLException {
     return DriverManager.getConnection(
         "jdbc:h2:" + directory.resolve(name) + ";LOCK_TIMEOUT=60000");
-  }
-
-  private static MVStore store(Connection connection) {
-    return session(connection).getDatabase().getStore().getMvStore();
-  }
-
-  private static SessionLocal session(Connection connection) {
-    return (SessionLocal) ((JdbcConnection) connection).getSession();
   }
 }

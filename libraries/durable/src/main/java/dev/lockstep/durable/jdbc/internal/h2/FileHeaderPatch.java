@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc.internal.h2;
 
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.write;
 
 import java.lang.reflect.Field;
@@ -26,6 +27,8 @@ final class FileHeaderPatch {
   private static final String CLEAN_SHUTDOWN = "clean";
 
   private final Method getFileStore;
+  private final Method isReadOnly;
+  private final Method writeHeader;
   private final Field header;
   private final Field writeLock;
   private final Field chunks;
@@ -36,6 +39,8 @@ final class FileHeaderPatch {
 
   private FileHeaderPatch(H2Reflection classes) throws ReflectiveOperationException {
     getFileStore = classes.method("mvstore.MVStore", "getFileStore");
+    isReadOnly = classes.method("mvstore.FileStore", "isReadOnly");
+    writeHeader = classes.method("mvstore.RandomAccessStore", "writeStoreHeader");
     header = classes.field("mvstore.FileStore", "storeHeader");
     writeLock = classes.field("mvstore.FileStore", "saveChunkLock");
     chunks = classes.field("mvstore.FileStore", "chunks");
@@ -53,13 +58,15 @@ final class FileHeaderPatch {
 
   void install(Object store) {
     Object file = call(getFileStore, store);
-    if (file == null) {
+    if (file == null || (Boolean) call(isReadOnly, file)) {
       return;
     }
     Lock lock = (Lock) read(writeLock, file);
     lock.lock();
     try {
       write(header, file, new Header(file));
+      // The header may already hide commits that were made before this call.
+      run(writeHeader, file);
     } finally {
       lock.unlock();
     }
@@ -84,8 +91,6 @@ final class FileHeaderPatch {
     Header(Object file) {
       super((Map<?, ?>) read(header, file));
       this.file = file;
-      // The header may already be wrong. This entry makes H2 rewrite it after the next chunk.
-      put(CLEAN_SHUTDOWN, 0);
     }
 
     @Override
