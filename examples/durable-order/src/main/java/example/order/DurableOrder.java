@@ -141,9 +141,6 @@ public final class DurableOrder {
       statement.execute(
           "CREATE ALIAS IF NOT EXISTS PROTECT_FILE FOR"
               + " 'dev.lockstep.durable.jdbc.H2Protection.install'");
-    } catch (SQLException e) {
-      server.stop();
-      throw e;
     }
     return url + ";INIT=CALL PUBLIC.PROTECT_FILE()";
   }
@@ -152,14 +149,22 @@ public final class DurableOrder {
   static Receipt run(long seed, Path folder)
       throws IOException, SQLException, InterruptedException {
     Files.createDirectories(folder);
+    Server server =
+        Server.createTcpServer("-tcpPort", "0", "-ifNotExists", "-baseDir", folder.toString())
+            .start();
+    try {
+      return runOrder(createDatabase(server), seed, folder);
+    } finally {
+      server.stop();
+    }
+  }
+
+  private static Receipt runOrder(String url, long seed, Path folder)
+      throws IOException, InterruptedException {
     Path effects = folder.resolve("effects.txt");
     Path log = folder.resolve("order.ndjson");
     System.out.println("seed " + seed);
     SplittableRandom random = new SplittableRandom(seed);
-    Server server =
-        Server.createTcpServer("-tcpPort", "0", "-ifNotExists", "-baseDir", folder.toString())
-            .start();
-    String url = createDatabase(server);
     try (Durable durable =
         builder(url, new Services(effects, new Semaphore(0))).concurrency(0).start()) {
       Handle<Receipt> handle = durable.run(ID, "order", ORDER, WEEK);
@@ -195,8 +200,6 @@ public final class DurableOrder {
       durable.writeLog(ID, log);
       System.out.println("  log " + log);
       return receipt;
-    } finally {
-      server.stop();
     }
   }
 

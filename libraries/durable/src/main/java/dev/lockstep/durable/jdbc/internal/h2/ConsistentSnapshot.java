@@ -166,14 +166,11 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         return false;
       } else {
         locked.add(undoLog);
-        Object staleKey = transactions.staleKey(undoLog, this::openMap);
         if (isHeldByRollback) {
-          if (staleKey != null) {
-            reversals.add(
-                h2.lockedUndoLogs().replaceLastRecord(undoLog, transactions.emptyRecord()));
-          }
+          hideStaleRecord(undoLog);
           return true;
         }
+        Object staleKey = transactions.staleKey(undoLog, this::openMap);
         if (staleKey == null && !transactions.lacksCommitMarker(undoLog)) {
           return true;
         }
@@ -188,6 +185,15 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
         }
       }
       pause();
+    }
+  }
+
+  /** Leaves a stale record out of this snapshot, without changing it for its blocked rollback. */
+  private void hideStaleRecord(Map<?, ?> undoLog) {
+    if (transactions.staleKey(undoLog, this::openMap) != null) {
+      Object rootPage = h2.rootPage(undoLog);
+      reversals.add(
+          h2.lockedUndoLogs().replaceLastRecord(undoLog, rootPage, transactions.emptyRecord()));
     }
   }
 

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockedUndoLogs {
   private final Method getRoot;
-  private final Method getRootPage;
   private final Method lockRoot;
   private final Method unlockWithPage;
   private final Field ownerId;
@@ -41,7 +40,6 @@ final class LockedUndoLogs {
     Class<?> page = classes.type("mvstore.Page");
     Class<?> root = classes.type("mvstore.RootReference");
     getRoot = classes.method("mvstore.MVMap", "getRoot");
-    getRootPage = classes.method("mvstore.MVMap", "getRootPage");
     lockRoot = classes.method("mvstore.MVMap", "lockRoot", root, int.class);
     unlockWithPage = classes.method("mvstore.MVMap", "unlockRoot", page);
     ownerId = classes.field("mvstore.RootReference", "ownerId");
@@ -73,9 +71,10 @@ final class LockedUndoLogs {
   /**
    * Replaces the last record of a log that the current thread has locked. Changing the record with
    * {@code put} would free pages that H2 frees again when the rollback continues.
+   *
+   * @param original the current root page of the log
    */
-  Runnable replaceLastRecord(Map<?, ?> undoLog, Object record) {
-    Object original = call(getRootPage, undoLog);
+  Runnable replaceLastRecord(Map<?, ?> undoLog, Object original, Object record) {
     List<Object> copies = copyWithLastValue(original, record);
     setRootPage(undoLog, copies.getLast());
     return () -> {
