@@ -11,7 +11,9 @@ import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ModelCheckerTest {
@@ -98,6 +102,35 @@ class ModelCheckerTest {
 
     assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(result.distinct()).isEqualTo(400);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_check_leaves_none_of_its_files_open() throws Exception {
+    TestSpecs.writeModule(directory, "OpenFiles", "VARIABLE x\nInit == x = 0\nNext == x' = 1\n");
+
+    Result result =
+        check(
+            new SpecSource("OpenFiles", List.of(directory), "OpenFiles.cfg", "INIT Init NEXT Next"),
+            Options.deterministic().withWorkers(2));
+
+    assertThat(result.distinct()).isEqualTo(2);
+    // TLC names its trace files after the module.
+    assertThat(openFiles()).isNotEmpty().noneMatch(name -> name.contains("OpenFiles"));
+  }
+
+  private static List<String> openFiles() throws IOException {
+    List<String> names = new ArrayList<>();
+    try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+      for (Path descriptor : descriptors) {
+        try {
+          names.add(Files.readSymbolicLink(descriptor).toString());
+        } catch (NoSuchFileException ignored) {
+          // Another thread has just closed this file.
+        }
+      }
+    }
+    return names;
   }
 
   @Test
