@@ -39,6 +39,8 @@ import org.h2.value.VersionedValue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Copies the file of an embedded H2 database while transactions run. Each copy is what a crash at
@@ -111,7 +113,7 @@ class H2SnapshotTest {
 
   @Test
   @Tag("ci")
-  void a_crash_keeps_the_commits_from_before_the_file_was_protected() throws Exception {
+  void commits_made_before_installation_survive_a_crash() throws Exception {
     try (Connection connection = connect("bank")) {
       createTables(connection);
       DurableFixture.execute(connection, "SET WRITE_DELAY 0; SET RETENTION_TIME 0");
@@ -125,6 +127,25 @@ class H2SnapshotTest {
       H2Protection.install(connection);
 
       assertThat(totalBalanceAfterCrash(connection)).isEqualTo(total);
+    }
+  }
+
+  @ParameterizedTest(name = "interrupted: {0}")
+  @ValueSource(booleans = {false, true})
+  void installation_writes_the_commits_that_h2_has_delayed(boolean isInterrupted) throws Exception {
+    try (Connection connection = connect("bank")) {
+      createTables(connection);
+      DurableFixture.execute(connection, "SET WRITE_DELAY 1000000; CHECKPOINT");
+      DurableFixture.execute(connection, "UPDATE account SET balance = 1");
+      assertThat(totalBalanceAfterCrash(connection)).isZero();
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+
+      H2Protection.install(connection);
+
+      assertThat(Thread.interrupted()).isEqualTo(isInterrupted);
+      assertThat(totalBalanceAfterCrash(connection)).isEqualTo(ACCOUNTS);
     }
   }
 

@@ -130,7 +130,8 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
 
   /**
    * Locks the tables before the undo logs, as a transaction does for a change. A rollback uses the
-   * opposite order, so this method gives up if a rollback holds an undo log and can still continue.
+   * opposite order, so this method gives up if a rollback has locked an undo log and is not
+   * blocked.
    */
   private boolean tryLock(List<Map<?, ?>> tables, List<Map<?, ?>> undoLogs) {
     for (Map<?, ?> table : tables) {
@@ -188,7 +189,10 @@ final class ConsistentSnapshot implements Iterator<Map<?, ?>> {
     }
   }
 
-  /** Leaves a stale record out of this snapshot, without changing it for its blocked rollback. */
+  /**
+   * Omits a stale undo record from this snapshot. The record is restored before the blocked
+   * rollback continues.
+   */
   private void hideStaleRecord(Map<?, ?> undoLog) {
     if (transactions.staleKey(undoLog, this::openMap) != null) {
       Object rootPage = h2.rootPage(undoLog);

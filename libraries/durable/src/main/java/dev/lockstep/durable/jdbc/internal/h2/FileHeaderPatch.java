@@ -65,7 +65,7 @@ final class FileHeaderPatch {
     lock.lock();
     try {
       write(header, file, new Header(file));
-      // The header may already hide commits that were made before this call.
+      // The header may already point to an outdated chunk, so recovery would miss earlier commits.
       run(writeHeader, file);
     } finally {
       lock.unlock();
@@ -75,7 +75,7 @@ final class FileHeaderPatch {
   private void updateLastChunk(Object file) {
     Map<?, ?> chunksById = (Map<?, ?>) read(chunks, file);
     Object previous = read(lastChunk, file);
-    // The next id is nearly always right, which saves a search of all chunks.
+    // The new chunk usually has the next id, so try that id before searching all chunks.
     Object next = previous == null ? null : chunksById.get((Integer) read(chunkId, previous) + 1);
     Stream.concat(Stream.ofNullable(next), chunksById.values().stream())
         // Only the chunk that has just been written has both a buffer and a place in the file.

@@ -43,10 +43,8 @@ public final class H2File {
       FileCompactor compactor = FileCompactor.of(classes, h2);
       file = new H2File(h2, /* isProtected= */ false, compactor);
       if (isOnDisk) {
-        requireKnownVersion(connection.getMetaData());
-        H2File protectedFile = new H2File(h2, /* isProtected= */ true, compactor);
-        protectedFile.protect(connection);
-        file = protectedFile;
+        install(h2, connection);
+        file = new H2File(h2, /* isProtected= */ true, compactor);
       }
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
       if (isOnDisk) {
@@ -58,25 +56,40 @@ public final class H2File {
 
   /** Protects the file of a connection, and records that in a variable of its session. */
   public static void protectOnRequest(Connection connection) throws SQLException {
-    Object database;
+    boolean isEmbedded;
     try {
       H2Internals h2 =
           new H2Internals(new H2Reflection(connectionType(connection).getClassLoader()));
-      requireKnownVersion(connection.getMetaData());
-      database = h2.database(connection);
-      if (database != null) {
-        MapRegistry.install(h2, database);
-        // Delayed writes lose commits in a crash, and H2 2.5 can then damage the file.
-        h2.disableWriteDelay(database);
-      }
+      install(h2, connection);
+      isEmbedded = h2.database(connection) != null;
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
       throw new SQLException(unprotectedMessage(e), e);
     }
-    if (database == null) {
+    if (!isEmbedded) {
       throw new SQLException("a client cannot protect the file of an H2 server. " + SERVER_ADVICE);
     }
     try (Statement statement = connection.createStatement()) {
       statement.execute("SET " + PROTECTED_VARIABLE + " = TRUE");
+    }
+  }
+
+  /** Protects the file of an embedded database, and writes all earlier commits to it. */
+  private static void install(H2Internals h2, Connection connection) throws SQLException {
+    requireKnownVersion(connection.getMetaData());
+    Object database = h2.database(connection);
+    if (database == null) {
+      return;
+    }
+    // A write on an interrupted thread would close the file for all connections.
+    boolean wasInterrupted = Thread.interrupted();
+    try {
+      MapRegistry.install(h2, database);
+      // With a write delay, a crash can lose recent commits. In H2 2.5, it can corrupt the file.
+      h2.disableWriteDelay(database);
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
@@ -93,6 +106,9 @@ public final class H2File {
   }
 
   private static String unprotectedMessage(Exception cause) {
+    if (cause.getClass().getName().equals("org.h2.mvstore.MVStoreException")) {
+      return "the H2 file cannot be protected, because H2 cannot write it: " + cause.getMessage();
+    }
     return "a crash may leave part of a transaction in the H2 file, because the library cannot"
         + " access H2's store ("
         + cause

@@ -35,6 +35,7 @@ final class H2Internals {
   private final Method getDatabase;
   private final Method setWriteDelay;
   private final Method getStore;
+  private final Method flushStore;
   private final Method getMvStore;
   private final Method getTransactionStore;
   private final Field maps;
@@ -67,6 +68,7 @@ final class H2Internals {
     getDatabase = classes.method("engine.SessionLocal", "getDatabase");
     setWriteDelay = classes.method("engine.Database", "setWriteDelay", int.class);
     getStore = classes.method("engine.Database", "getStore");
+    flushStore = classes.method("mvstore.db.Store", "flush");
     getMvStore = classes.method("mvstore.db.Store", "getMvStore");
     getTransactionStore = classes.method("mvstore.db.Store", "getTransactionStore");
 
@@ -126,9 +128,14 @@ final class H2Internals {
     return getDatabase.getDeclaringClass().isInstance(session) ? call(getDatabase, session) : null;
   }
 
-  /** Makes each commit wait for the file. Unlike the SQL statement, this needs no admin rights. */
+  /**
+   * Makes H2 write each commit to the file before the commit returns. Unlike the SQL statement,
+   * this needs no admin rights.
+   */
   void disableWriteDelay(Object database) {
     run(setWriteDelay, database, 0);
+    // H2 stops its background writer without writing the commits that were waiting for it.
+    run(flushStore, call(getStore, database));
   }
 
   Object store(Object database) {
