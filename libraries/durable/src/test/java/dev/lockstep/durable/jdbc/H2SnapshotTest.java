@@ -149,6 +149,21 @@ class H2SnapshotTest {
     }
   }
 
+  @Test
+  void a_repeated_installation_does_not_write_the_file() throws Exception {
+    try (Connection connection = connect("bank")) {
+      H2Protection.install(connection);
+      createTables(connection);
+      connection.setAutoCommit(false);
+      DurableFixture.execute(connection, "UPDATE account SET balance = 1");
+      long version = store(connection).getCurrentVersion();
+
+      H2Protection.install(connection);
+
+      assertThat(store(connection).getCurrentVersion()).isEqualTo(version);
+    }
+  }
+
   private long totalBalanceAfterCrash(Connection connection) throws SQLException {
     store(connection).executeFilestoreOperation(this::copyFile);
     try (Connection copy = connect("copy")) {

@@ -73,7 +73,7 @@ public final class H2File {
     }
   }
 
-  /** Protects the file of an embedded database, and writes all earlier commits to it. */
+  /** Protects the file of an embedded database, and turns off its write delay. */
   private static void install(H2Internals h2, Connection connection) throws SQLException {
     requireKnownVersion(connection.getMetaData());
     Object database = h2.database(connection);

@@ -41,6 +41,7 @@ final class H2Internals {
   private final Field maps;
   private final Field storeLock;
   private final Field unsavedMemory;
+  private final Method getWriteDelay;
   private final Method needStore;
   private final Field keyType;
   private final Method getValueType;
@@ -76,6 +77,7 @@ final class H2Internals {
     maps = classes.field("mvstore.MVStore", "maps");
     storeLock = classes.field("mvstore.MVStore", "storeLock");
     unsavedMemory = classes.field("mvstore.MVStore", "unsavedMemory");
+    getWriteDelay = classes.method("mvstore.MVStore", "getAutoCommitDelay");
     needStore = classes.method("mvstore.MVStore", "needStore");
 
     Class<?> root = classes.type("mvstore.RootReference");
@@ -133,6 +135,9 @@ final class H2Internals {
    * this needs no admin rights.
    */
   void disableWriteDelay(Object database) {
+    if ((Integer) call(getWriteDelay, store(database)) == 0) {
+      return;
+    }
     run(setWriteDelay, database, 0);
     // H2 stops its background writer without writing the commits that were waiting for it.
     run(flushStore, call(getStore, database));
