@@ -71,6 +71,9 @@ final class WrongSpecsTest {
   /** The number of violating mutants of a protocol after which no further one is tried. */
   private static final int MAX_MUTANTS = Integer.getInteger("lockstep.mutants", 1_000_000);
 
+  private static final TestShard SHARD =
+      TestShard.parse(System.getProperty("lockstep.shard", "1/1"));
+
   private static final Optional<String> PROVED_BY_INFERENCE = Optional.of(Verdict.HOLDS.name());
 
   @AutoClose private static final SmtSolver SOLVER = new CachingSolver();
@@ -139,7 +142,7 @@ final class WrongSpecsTest {
                 .filter(Configuration.of(model).names(Configuration.INVARIANT)::contains)
                 .filter(defined::contains)
                 .toList();
-        if (broken.isEmpty() || outcomes.size() >= most) {
+        if (broken.isEmpty() || outcomes.size() >= most || !SHARD.contains(twin.name())) {
           continue;
         }
         Map<String, String> mistake = mistake(files, twin);
@@ -278,9 +281,12 @@ final class WrongSpecsTest {
 
   private static List<SpecMutant> shuffled(MutationPlan plan) {
     long seed = Long.getLong("seed", 1);
-    System.out.printf("%d mutants, in the order of -Dseed=%d%n", plan.mutants().size(), seed);
     List<SpecMutant> mutants = new ArrayList<>(plan.mutants());
     Collections.shuffle(mutants, new Random(seed));
+    mutants.removeIf(mutant -> !SHARD.contains(mutant.id()));
+    System.out.printf(
+        "%d of %d mutants, in the order of -Dseed=%d%n",
+        mutants.size(), plan.mutants().size(), seed);
     return mutants;
   }
 
