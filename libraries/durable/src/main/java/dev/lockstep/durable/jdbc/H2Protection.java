@@ -22,9 +22,9 @@ public final class H2Protection {
   private H2Protection() {}
 
   /**
-   * Protects the file of a connection's database until H2 closes that file. Also sets the write
-   * delay of the whole database to 0, where it must stay, and writes the commits that H2 has
-   * delayed. The method may be called repeatedly.
+   * Protects the file of a connection's database until H2 closes that file. Also writes the commits
+   * that H2 has delayed, and keeps the write delay of the whole database at 0, even if a client
+   * sets {@code WRITE_DELAY} later. The method may be called repeatedly.
    *
    * @throws SQLException if another process serves the database, if the version of H2 is not
    *     supported, or if H2's store is not accessible or cannot be written

@@ -9,6 +9,7 @@ import dev.lockstep.durable.jdbc.internal.connection.ConnectionSource;
 import dev.lockstep.durable.jdbc.internal.connection.DatabaseSetup;
 import dev.lockstep.durable.jdbc.internal.connection.SchemaLocator;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
+import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import dev.lockstep.durable.jdbc.internal.table.EventRows;
 import dev.lockstep.durable.jdbc.internal.table.ExecutionRows;
 import dev.lockstep.durable.jdbc.internal.table.JournalCache;
@@ -372,9 +373,10 @@ final class JdbcStore {
    * @param isolation the isolation level, or {@code TRANSACTION_NONE} for auto-commit mode
    */
   private <T> T withConnection(int isolation, SqlWork<TableAccess, T> work) throws SQLException {
-    // A pending interrupt of the caller would also close an H2 file.
-    boolean isInterrupted = !connections.setup().survivesInterrupts() && Thread.interrupted();
-    try (BorrowedConnection borrowed = connections.borrow()) {
+    DeferredInterrupt interrupt =
+        DeferredInterrupt.beginIf(!connections.setup().survivesInterrupts());
+    try (interrupt;
+        BorrowedConnection borrowed = connections.borrow()) {
       try {
         if (isolation != Connection.TRANSACTION_NONE) {
           borrowed.begin(isolation);
@@ -391,10 +393,6 @@ final class JdbcStore {
           journals.invalidateAll();
         }
         throw borrowed.translate(e);
-      }
-    } finally {
-      if (isInterrupted) {
-        Thread.currentThread().interrupt();
       }
     }
   }

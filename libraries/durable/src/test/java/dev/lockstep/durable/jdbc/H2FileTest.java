@@ -236,9 +236,12 @@ class H2FileTest {
   }
 
   @Test
-  void a_file_with_a_write_delay_is_rejected_if_the_user_may_not_change_it() throws SQLException {
+  void an_unprotected_file_with_a_write_delay_is_rejected_if_the_user_may_not_change_it()
+      throws SQLException {
     execute(url(""), "CREATE USER clerk PASSWORD ''");
-    DataSource clerk = JdbcProxies.source(() -> DriverManager.getConnection(url(""), "clerk", ""));
+    DataSource clerk =
+        JdbcProxies.source(
+            () -> EmbeddedH2.withUnknownVersion(DriverManager.getConnection(url(""), "clerk", "")));
 
     assertThatExceptionOfType(DatabaseException.class)
         .isThrownBy(() -> Durable.on(clerk).start())

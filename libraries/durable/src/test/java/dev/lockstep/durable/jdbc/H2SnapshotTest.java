@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -164,6 +163,44 @@ class H2SnapshotTest {
     }
   }
 
+  @Test
+  void a_client_cannot_turn_the_write_delay_on_again() throws Exception {
+    try (Connection connection = connect("bank")) {
+      H2Protection.install(connection);
+      createTables(connection);
+
+      DurableFixture.execute(connection, "SET WRITE_DELAY 1000000");
+      DurableFixture.execute(connection, "UPDATE account SET balance = 1");
+      assertThat(totalBalanceAfterCrash(connection)).isEqualTo(ACCOUNTS);
+
+      // H2 has already stored this value, so it changes the delay without committing anything.
+      connect("bank;WRITE_DELAY=1000000").close();
+      DurableFixture.execute(connection, "UPDATE account SET balance = 2");
+      assertThat(totalBalanceAfterCrash(connection)).isEqualTo(2 * ACCOUNTS);
+    }
+  }
+
+  @Test
+  void a_user_without_admin_rights_gets_the_same_protection() throws Exception {
+    try (Connection admin = connect("bank")) {
+      createTables(admin);
+      DurableFixture.execute(
+          admin, "CREATE USER clerk PASSWORD ''; GRANT ALTER ANY SCHEMA TO clerk");
+    }
+    try (Durable durable =
+            Durable.on(JdbcProxies.source(() -> connect("bank;USER=clerk"))).start();
+        Connection reopened = connect("bank;WRITE_DELAY=1000000")) {
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+      assertThat(store(reopened).getAutoCommitDelay()).isZero();
+
+      // This leaves the next commit visible but unwritten, as each commit is for a moment.
+      store(reopened).setAutoCommitDelay(-1);
+      DurableFixture.execute(reopened, "UPDATE account SET balance = 1");
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+      assertThat(totalBalanceAfterCrash(reopened)).isEqualTo(ACCOUNTS);
+    }
+  }
+
   private long totalBalanceAfterCrash(Connection connection) throws SQLException {
     store(connection).executeFilestoreOperation(this::copyFile);
     try (Connection copy = connect("copy")) {
@@ -258,16 +295,7 @@ class H2SnapshotTest {
   @Test
   void an_unknown_version_of_h2_causes_a_warning() throws Exception {
     try (Connection connection = connect("bank")) {
-      DatabaseMetaData newer =
-          JdbcProxies.intercepting(
-              DatabaseMetaData.class,
-              connection.getMetaData(),
-              (method, original) -> method.equals("getDriverMinorVersion") ? 99 : original.call());
-      Connection wrapped =
-          JdbcProxies.intercepting(
-              Connection.class,
-              connection,
-              (method, original) -> method.equals("getMetaData") ? newer : original.call());
+      Connection wrapped = EmbeddedH2.withUnknownVersion(connection);
       List<String> warnings = new ArrayList<>();
 
       assertThat(H2File.of(wrapped, /* isOnDisk= */ true, warnings::add)).isNotNull();

@@ -208,7 +208,7 @@ final class WrongSpecsTest {
       ObligationOrder order = order(right);
       ProofSource wrong =
           new ProofSource(MutatedModule.in(folder, right.spec()), right.overrides());
-      for (SpecMutant mutant : shuffled(plan)) {
+      for (SpecMutant mutant : shuffledMutantsOfShard(plan)) {
         MutatedModule.of(mutant).write(folder);
         Deque<MutationModel> unchecked = new ArrayDeque<>(models);
         while (!unchecked.isEmpty()) {
@@ -279,7 +279,7 @@ final class WrongSpecsTest {
     return new WrongSpecInference(files, folder, SOLVER);
   }
 
-  private static List<SpecMutant> shuffled(MutationPlan plan) {
+  private static List<SpecMutant> shuffledMutantsOfShard(MutationPlan plan) {
     long seed = Long.getLong("seed", 1);
     List<SpecMutant> mutants = new ArrayList<>(plan.mutants());
     Collections.shuffle(mutants, new Random(seed));

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -161,13 +162,10 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   public void commit() throws SQLException {
     // H2 closes a file of any kind if the writing thread is interrupted while it waits.
-    boolean isInterrupted = setup.needsCheckpoints() && Thread.interrupted();
-    try {
+    boolean writesFile = setup.needsCheckpoints() || setup.file() != null;
+    DeferredInterrupt interrupt = DeferredInterrupt.beginIf(writesFile);
+    try (interrupt) {
       commitAndWrite();
-    } finally {
-      if (isInterrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 
@@ -186,12 +184,14 @@ public final class BorrowedConnection implements AutoCloseable {
       }
       isInTransaction = false;
     }
-    if (setup.needsCheckpoints()) {
-      // Usually there is nothing to write. But H2 makes a commit visible before writing it, and
-      // forgets WRITE_DELAY when it reopens the file.
-      execute("CHECKPOINT");
-    }
+    // Usually there is nothing to write. But H2 makes a commit visible before writing it, and
+    // forgets WRITE_DELAY when it reopens the file.
     H2File file = setup.file();
+    if (setup.needsCheckpoints()) {
+      execute("CHECKPOINT");
+    } else if (file != null) {
+      file.checkpoint(connection);
+    }
     if (file != null) {
       file.compactIfDue(connection);
     }

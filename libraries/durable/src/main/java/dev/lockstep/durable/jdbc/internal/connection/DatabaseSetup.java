@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param driver the extensions of PostgreSQL's driver, or null for another driver
  * @param isProxied whether each transaction may get a different server connection
  * @param limitsWrites whether the server can time out a connection that no longer accepts data
- * @param needsCheckpoints whether a commit may be held only in memory
+ * @param needsCheckpoints whether a commit may be held only in memory, and the user may run H2's
+ *     {@code CHECKPOINT}
  * @param file the H2 file that this process writes, or null if there is none
  * @param survivesInterrupts whether it is safe to interrupt a thread that is using the database
  * @param warnings the unsafe settings that this process cannot correct
@@ -135,10 +136,8 @@ public record DatabaseSetup(
     }
     try (Statement statement = connection.createStatement()) {
       String file = queryString(connection, "SELECT DATABASE_PATH()");
-      boolean needsCheckpoints =
-          file != null
-              && !connection.isReadOnly()
-              && disableWriteDelay(statement, isRemote, warnings);
+      boolean isWritableFile = file != null && !connection.isReadOnly();
+      boolean needsCheckpoints = isWritableFile && disableWriteDelay(statement);
       boolean survives = file == null || isRemote || UNINTERRUPTIBLE.matcher(file).find();
       if (!survives) {
         warnings.add(
@@ -148,13 +147,17 @@ public record DatabaseSetup(
                 + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
                 + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
       }
-      if (file != null && isRemote && !connection.isReadOnly()) {
-        H2File.checkServer(statement, warnings::add);
+      H2File own = null;
+      if (isWritableFile) {
+        own = isRemote ? null : H2File.of(connection, /* isOnDisk= */ !survives, warnings::add);
+        boolean isProtected =
+            isRemote
+                ? H2File.checkServer(statement, warnings::add)
+                : own != null && own.isProtectedLocally(connection);
+        if (!needsCheckpoints && !isProtected) {
+          checkWriteDelay(connection, isRemote, warnings);
+        }
       }
-      H2File own =
-          file != null && !isRemote && !connection.isReadOnly()
-              ? H2File.of(connection, /* isOnDisk= */ !survives, warnings::add)
-              : null;
       return new DatabaseSetup(
           SqlDialect.H2,
           null,
@@ -173,8 +176,7 @@ public record DatabaseSetup(
    * forgets the setting whenever it closes the file, which happens when the last connection is
    * closed.
    */
-  private static boolean disableWriteDelay(
-      Statement statement, boolean isRemote, List<String> warnings) throws SQLException {
+  private static boolean disableWriteDelay(Statement statement) throws SQLException {
     try {
       statement.execute("SET WRITE_DELAY 0");
       return true;
@@ -182,11 +184,17 @@ public record DatabaseSetup(
       if (!ADMIN_REQUIRED.equals(e.getSQLState())) {
         throw e;
       }
+      return false;
     }
+  }
+
+  /** Rejects an embedded database that may delay its writes, or warns about such a server. */
+  private static void checkWriteDelay(
+      Connection connection, boolean isRemote, List<String> warnings) throws SQLException {
     // There is one row for the value that was once set, and one for the value in effect.
     String delay =
         queryString(
-            statement.getConnection(),
+            connection,
             "SELECT MAX(SETTING_VALUE) FROM INFORMATION_SCHEMA.SETTINGS"
                 + " WHERE UPPER(SETTING_NAME) = 'WRITE_DELAY'");
     if (!"0".equals(delay)) {
@@ -200,7 +208,6 @@ public record DatabaseSetup(
       }
       warnings.add(problem);
     }
-    return false;
   }
 
   /** Thrown if an embedded H2 database delays its writes, and the user may not change that. */

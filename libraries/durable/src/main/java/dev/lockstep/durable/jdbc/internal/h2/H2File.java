@@ -43,7 +43,7 @@ public final class H2File {
       FileCompactor compactor = FileCompactor.of(classes, h2);
       file = new H2File(h2, /* isProtected= */ false, compactor);
       if (isOnDisk) {
-        install(h2, connection);
+        installIfEmbedded(h2, connection);
         file = new H2File(h2, /* isProtected= */ true, compactor);
       }
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
@@ -60,8 +60,7 @@ public final class H2File {
     try {
       H2Internals h2 =
           new H2Internals(new H2Reflection(connectionType(connection).getClassLoader()));
-      install(h2, connection);
-      isEmbedded = h2.database(connection) != null;
+      isEmbedded = installIfEmbedded(h2, connection);
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
       throw new SQLException(unprotectedMessage(e), e);
     }
@@ -73,36 +72,36 @@ public final class H2File {
     }
   }
 
-  /** Protects the file of an embedded database, and turns off its write delay. */
-  private static void install(H2Internals h2, Connection connection) throws SQLException {
+  /** Protects the file of a connection, and returns false if another process serves it. */
+  private static boolean installIfEmbedded(H2Internals h2, Connection connection)
+      throws SQLException {
     requireKnownVersion(connection.getMetaData());
     Object database = h2.database(connection);
-    if (database == null) {
-      return;
+    if (database != null) {
+      install(h2, database);
     }
-    // A write on an interrupted thread would close the file for all connections.
-    boolean wasInterrupted = Thread.interrupted();
-    try {
+    return database != null;
+  }
+
+  private static void install(H2Internals h2, Object database) {
+    DeferredInterrupt interrupt = DeferredInterrupt.begin();
+    try (interrupt) {
       MapRegistry.install(h2, database);
-      // With a write delay, a crash can lose recent commits. In H2 2.5, it can corrupt the file.
-      h2.disableWriteDelay(database);
-    } finally {
-      if (wasInterrupted) {
-        Thread.currentThread().interrupt();
-      }
+      WriteDelayGuard.install(h2, database);
     }
   }
 
-  /** Gives a warning unless the server of a connection has protected its file. */
-  public static void checkServer(Statement statement, Consumer<String> warnings)
+  /** Returns whether the server of a connection has protected its file, and warns if it has not. */
+  public static boolean checkServer(Statement statement, Consumer<String> warnings)
       throws SQLException {
     try (ResultSet row = statement.executeQuery("SELECT " + PROTECTED_VARIABLE)) {
-      if (!row.next() || !row.getBoolean(1)) {
-        warnings.accept(
-            "a crash of the H2 server may leave part of a transaction in its file. "
-                + SERVER_ADVICE);
+      if (row.next() && row.getBoolean(1)) {
+        return true;
       }
     }
+    warnings.accept(
+        "a crash of the H2 server may leave part of a transaction in its file. " + SERVER_ADVICE);
+    return false;
   }
 
   private static String unprotectedMessage(Exception cause) {
@@ -143,23 +142,38 @@ public final class H2File {
     throw new SQLException("the connection does not reveal H2's own connection", failure);
   }
 
+  /** Returns whether this process currently serves the file and protects it. */
+  public boolean isProtectedLocally(Connection connection) throws SQLException {
+    return isProtected && h2.database(connection) != null;
+  }
+
   /**
-   * Makes H2 write only consistent snapshots. This is necessary for each borrowed connection,
-   * because H2 may have reopened the file.
+   * Makes H2 write only consistent snapshots, and write them without delay. This is necessary for
+   * each borrowed connection, because H2 may have reopened the file.
    */
   public void protect(Connection connection) throws SQLException {
     if (isProtected) {
-      try {
-        Object database = h2.database(connection);
-        if (database != null) {
-          MapRegistry.install(h2, database);
-        }
-      } catch (RuntimeException e) {
-        // H2 wraps its own errors, for example if the database has been closed.
-        throw e.getCause() instanceof SQLException own
-            ? own
-            : new SQLException("the H2 file cannot be protected: " + e, e);
+      ifEmbedded(connection, "the H2 file cannot be protected", database -> install(h2, database));
+    }
+  }
+
+  /** Does what {@code CHECKPOINT} does, without admin rights, if this process serves the file. */
+  public void checkpoint(Connection connection) throws SQLException {
+    ifEmbedded(connection, "the H2 file cannot be written", h2::checkpoint);
+  }
+
+  private void ifEmbedded(Connection connection, String failure, Consumer<Object> action)
+      throws SQLException {
+    try {
+      Object database = h2.database(connection);
+      if (database != null) {
+        action.accept(database);
       }
+    } catch (RuntimeException e) {
+      // H2 wraps its own errors, for example if the database has been closed.
+      throw e.getCause() instanceof SQLException own
+          ? own
+          : new SQLException(failure + ": " + e, e);
     }
   }
 

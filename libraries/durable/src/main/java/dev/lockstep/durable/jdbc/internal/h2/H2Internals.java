@@ -13,6 +13,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class H2Internals {
   private final Method getSession;
   private final Field embeddedSession;
   private final Method getDatabase;
+  private final Field settings;
   private final Method setWriteDelay;
   private final Method getStore;
   private final Method flushStore;
@@ -67,6 +69,7 @@ final class H2Internals {
     getSession = classes.method("jdbc.JdbcConnection", "getSession");
     embeddedSession = classes.field("engine.SessionRemote", "embedded");
     getDatabase = classes.method("engine.SessionLocal", "getDatabase");
+    settings = classes.field("engine.Database", "settings");
     setWriteDelay = classes.method("engine.Database", "setWriteDelay", int.class);
     getStore = classes.method("engine.Database", "getStore");
     flushStore = classes.method("mvstore.db.Store", "flush");
@@ -140,7 +143,30 @@ final class H2Internals {
     }
     run(setWriteDelay, database, 0);
     // H2 stops its background writer without writing the commits that were waiting for it.
+    checkpoint(database);
+  }
+
+  /**
+   * Writes all unsaved changes to the file. Unlike the SQL statement, this needs no admin rights.
+   */
+  void checkpoint(Object database) {
     run(flushStore, call(getStore, database));
+  }
+
+  /** Returns the stored settings of a database by their names. */
+  @SuppressWarnings("unchecked")
+  Map<String, Object> settings(Object database) {
+    return (Map<String, Object>) read(settings, database);
+  }
+
+  void replaceSettings(Object database, WriteDelayGuard replacement) {
+    write(settings, database, replacement);
+  }
+
+  /** Returns whether a table of {@link #settings} or {@link #maps} has replaced H2's own table. */
+  static boolean isReplacement(Map<?, ?> table) {
+    // The replacement may be from a copy of this library in another class loader.
+    return !table.getClass().equals(ConcurrentHashMap.class);
   }
 
   Object store(Object database) {

@@ -35,13 +35,13 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
   /** Installs a registry in the store of a database, unless the store already has one. */
   static void install(H2Internals h2, Object database) {
     Object store = h2.store(database);
-    if (isInstalled(h2, store)) {
+    if (H2Internals.isReplacement(h2.maps(store))) {
       return;
     }
     Lock storeLock = h2.storeLock(store);
     storeLock.lock();
     try {
-      if (!isInstalled(h2, store)) {
+      if (!H2Internals.isReplacement(h2.maps(store))) {
         h2.patchFileHeader(store);
         H2Transactions.Store transactions = h2.transactions(database);
         transactions.completeRecoveredCommits();
@@ -52,11 +52,6 @@ final class MapRegistry extends ConcurrentHashMap<Integer, Map<?, ?>> {
     } finally {
       storeLock.unlock();
     }
-  }
-
-  private static boolean isInstalled(H2Internals h2, Object store) {
-    // The registry may be from a copy of this library in another class loader.
-    return !h2.maps(store).getClass().equals(ConcurrentHashMap.class);
   }
 
   @Override
