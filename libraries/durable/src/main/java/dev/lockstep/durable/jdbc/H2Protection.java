@@ -23,13 +23,25 @@ public final class H2Protection {
 
   /**
    * Protects the file of a connection's database until H2 closes that file. Also writes the commits
-   * that H2 has delayed, and keeps the write delay of the whole database at 0, even if a client
-   * sets {@code WRITE_DELAY} later. The method may be called repeatedly.
+   * that H2 has delayed, sets the write delay of the whole database to 0, and reverts each later
+   * change of that setting. The method may be called repeatedly.
    *
    * @throws SQLException if another process serves the database, if the version of H2 is not
    *     supported, or if H2's store is not accessible or cannot be written
    */
   public static void install(Connection connection) throws SQLException {
-    H2File.protectOnRequest(connection);
+    install(connection, /* checkpoint= */ false);
+  }
+
+  /**
+   * Protects the file as {@link #install(Connection)} does, and can then write all unsaved changes
+   * to it. {@link Durable} calls this method through the alias if its database user may not run
+   * {@code CHECKPOINT}.
+   *
+   * @param checkpoint whether to write the unsaved changes
+   * @throws SQLException for the same reasons as {@link #install(Connection)}
+   */
+  public static void install(Connection connection, boolean checkpoint) throws SQLException {
+    H2File.protectOnRequest(connection, checkpoint);
   }
 }

@@ -180,15 +180,29 @@ class H2SnapshotTest {
     }
   }
 
-  @Test
-  void a_user_without_admin_rights_gets_the_same_protection() throws Exception {
+  @ParameterizedTest(name = "through a server: {0}")
+  @ValueSource(booleans = {false, true})
+  void a_user_without_admin_rights_gets_the_same_protection(boolean isRemote) throws Exception {
     try (Connection admin = connect("bank")) {
       createTables(admin);
       DurableFixture.execute(
-          admin, "CREATE USER clerk PASSWORD ''; GRANT ALTER ANY SCHEMA TO clerk");
+          admin,
+          """
+          CREATE USER clerk PASSWORD '';
+          GRANT ALTER ANY SCHEMA TO clerk;
+          CREATE ALIAS PROTECT_FILE FOR 'dev.lockstep.durable.jdbc.H2Protection.install'
+          """);
     }
+    Server server = Server.createTcpServer("-tcpPort", "0").start();
+    Path file = directory.resolve("bank");
+    String url =
+        isRemote
+            ? "jdbc:h2:tcp://localhost:%d/%s;INIT=CALL PUBLIC.PROTECT_FILE()"
+                .formatted(server.getPort(), file)
+            : "jdbc:h2:" + file;
     try (Durable durable =
-            Durable.on(JdbcProxies.source(() -> connect("bank;USER=clerk"))).start();
+            Durable.on(JdbcProxies.source(() -> DriverManager.getConnection(url, "clerk", "")))
+                .start();
         Connection reopened = connect("bank;WRITE_DELAY=1000000")) {
       assertThat(durable.find(ExecutionSearch.all())).isEmpty();
       assertThat(store(reopened).getAutoCommitDelay()).isZero();
@@ -198,6 +212,8 @@ class H2SnapshotTest {
       DurableFixture.execute(reopened, "UPDATE account SET balance = 1");
       assertThat(durable.find(ExecutionSearch.all())).isEmpty();
       assertThat(totalBalanceAfterCrash(reopened)).isEqualTo(ACCOUNTS);
+    } finally {
+      server.stop();
     }
   }
 

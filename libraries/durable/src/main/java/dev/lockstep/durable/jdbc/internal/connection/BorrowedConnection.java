@@ -162,7 +162,7 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   public void commit() throws SQLException {
     // H2 closes a file of any kind if the writing thread is interrupted while it waits.
-    boolean writesFile = setup.needsCheckpoints() || setup.file() != null;
+    boolean writesFile = setup.checkpointSql() != null || setup.file() != null;
     DeferredInterrupt interrupt = DeferredInterrupt.beginIf(writesFile);
     try (interrupt) {
       commitAndWrite();
@@ -185,10 +185,11 @@ public final class BorrowedConnection implements AutoCloseable {
       isInTransaction = false;
     }
     // Usually there is nothing to write. But H2 makes a commit visible before writing it, and
-    // forgets WRITE_DELAY when it reopens the file.
+    // a client or a reopening of the file can change WRITE_DELAY.
     H2File file = setup.file();
-    if (setup.needsCheckpoints()) {
-      execute("CHECKPOINT");
+    String checkpointSql = setup.checkpointSql();
+    if (checkpointSql != null) {
+      execute(checkpointSql);
     } else if (file != null) {
       file.checkpoint(connection);
     }

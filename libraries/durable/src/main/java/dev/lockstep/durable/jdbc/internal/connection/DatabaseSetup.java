@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param driver the extensions of PostgreSQL's driver, or null for another driver
  * @param isProxied whether each transaction may get a different server connection
  * @param limitsWrites whether the server can time out a connection that no longer accepts data
- * @param needsCheckpoints whether a commit may be held only in memory, and the user may run H2's
- *     {@code CHECKPOINT}
+ * @param checkpointSql the statement that writes the commits that H2 holds in memory, or null if no
+ *     such statement is needed or available
  * @param file the H2 file that this process writes, or null if there is none
  * @param survivesInterrupts whether it is safe to interrupt a thread that is using the database
  * @param warnings the unsafe settings that this process cannot correct
@@ -35,7 +35,7 @@ public record DatabaseSetup(
     @Nullable PostgresDriver driver,
     boolean isProxied,
     boolean limitsWrites,
-    boolean needsCheckpoints,
+    @Nullable String checkpointSql,
     @Nullable H2File file,
     boolean survivesInterrupts,
     List<String> warnings) {
@@ -55,10 +55,11 @@ public record DatabaseSetup(
   private static final Pattern LOOPBACK = Pattern.compile("//(localhost|127\\.0\\.0\\.1)[:/]");
 
   private static final String ADMIN_REQUIRED = "90040";
+  private static final String FUNCTION_NOT_FOUND = "90022";
 
   /** Returns the setup that is assumed until the database has been examined. */
   public static DatabaseSetup assumed(SqlDialect dialect) {
-    return new DatabaseSetup(dialect, null, null, false, false, false, null, true, List.of());
+    return new DatabaseSetup(dialect, null, null, false, false, null, null, true, List.of());
   }
 
   /**
@@ -90,7 +91,7 @@ public record DatabaseSetup(
         driver,
         proxied,
         limitsWrites,
-        needsCheckpoints,
+        checkpointSql,
         file,
         survivesInterrupts,
         newWarnings);
@@ -114,7 +115,7 @@ public record DatabaseSetup(
           driver,
           isProxied,
           row.getBoolean(2),
-          false,
+          null,
           null,
           true,
           List.of());
@@ -137,7 +138,7 @@ public record DatabaseSetup(
     try (Statement statement = connection.createStatement()) {
       String file = queryString(connection, "SELECT DATABASE_PATH()");
       boolean isWritableFile = file != null && !connection.isReadOnly();
-      boolean needsCheckpoints = isWritableFile && disableWriteDelay(statement);
+      String checkpointSql = isWritableFile ? prepareCheckpoints(statement) : null;
       boolean survives = file == null || isRemote || UNINTERRUPTIBLE.matcher(file).find();
       if (!survives) {
         warnings.add(
@@ -147,16 +148,17 @@ public record DatabaseSetup(
                 + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
                 + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
       }
-      H2File own = null;
-      if (isWritableFile) {
-        own = isRemote ? null : H2File.of(connection, /* isOnDisk= */ !survives, warnings::add);
-        boolean isProtected =
-            isRemote
-                ? H2File.checkServer(statement, warnings::add)
-                : own != null && own.isProtectedLocally(connection);
-        if (!needsCheckpoints && !isProtected) {
-          checkWriteDelay(connection, isRemote, warnings);
-        }
+      if (isWritableFile && isRemote) {
+        H2File.checkServer(statement, warnings::add);
+      }
+      H2File own =
+          isWritableFile && !isRemote
+              ? H2File.of(connection, /* isOnDisk= */ !survives, warnings::add)
+              : null;
+      boolean canCheckpoint =
+          checkpointSql != null || (own != null && own.isProtectedLocally(connection));
+      if (isWritableFile && !canCheckpoint) {
+        checkWriteDelay(connection, isRemote, warnings);
       }
       return new DatabaseSetup(
           SqlDialect.H2,
@@ -164,7 +166,7 @@ public record DatabaseSetup(
           null,
           false,
           false,
-          needsCheckpoints,
+          checkpointSql,
           own,
           survives,
           List.copyOf(warnings));
@@ -172,16 +174,27 @@ public record DatabaseSetup(
   }
 
   /**
-   * Turns off H2's write delay, and returns whether this database user is allowed to do so. H2
-   * forgets the setting whenever it closes the file, which happens when the last connection is
-   * closed.
+   * Turns off H2's write delay and returns a statement that writes all commits to the file, or
+   * returns null if this database user cannot do that with SQL.
    */
-  private static boolean disableWriteDelay(Statement statement) throws SQLException {
+  private static @Nullable String prepareCheckpoints(Statement statement) throws SQLException {
+    if (tryExecute(statement, "SET WRITE_DELAY 0", ADMIN_REQUIRED)) {
+      return "CHECKPOINT";
+    }
+    return H2File.hasRequestedProtection(statement)
+            && tryExecute(statement, H2File.CHECKPOINT_CALL, FUNCTION_NOT_FOUND)
+        ? H2File.CHECKPOINT_CALL
+        : null;
+  }
+
+  /** Runs a statement, and returns false if it fails with the given SQL state. */
+  private static boolean tryExecute(Statement statement, String sql, String toleratedState)
+      throws SQLException {
     try {
-      statement.execute("SET WRITE_DELAY 0");
+      statement.execute(sql);
       return true;
     } catch (SQLException e) {
-      if (!ADMIN_REQUIRED.equals(e.getSQLState())) {
+      if (!toleratedState.equals(e.getSQLState())) {
         throw e;
       }
       return false;

@@ -11,12 +11,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The file of an H2 database that is embedded in this process. This class is thread-safe. */
 public final class H2File {
+  /** Does what {@code CHECKPOINT} does, without admin rights, if the documented alias exists. */
+  public static final String CHECKPOINT_CALL = "CALL PUBLIC.PROTECT_FILE(TRUE)";
+
   private static final int NEWEST_MINOR_VERSION = 6;
   private static final String PROTECTED_VARIABLE = "@LOCKSTEP_FILE_PROTECTED";
   private static final String SERVER_ADVICE =
       "Put lockstep-durable on the server's class path, run CREATE ALIAS PROTECT_FILE FOR"
           + " 'dev.lockstep.durable.jdbc.H2Protection.install' once, and add"
           + " ;INIT=CALL PUBLIC.PROTECT_FILE() to the URL";
+
+  /** The members that the last request used. A client may make a request after each commit. */
+  private static volatile @Nullable H2Internals cachedInternals;
 
   private final H2Internals h2;
   private final boolean isProtected;
@@ -55,32 +61,48 @@ public final class H2File {
   }
 
   /** Protects the file of a connection, and records that in a variable of its session. */
-  public static void protectOnRequest(Connection connection) throws SQLException {
-    boolean isEmbedded;
+  public static void protectOnRequest(Connection connection, boolean checkpoint)
+      throws SQLException {
+    Object database;
     try {
-      H2Internals h2 =
-          new H2Internals(new H2Reflection(connectionType(connection).getClassLoader()));
-      isEmbedded = installIfEmbedded(h2, connection);
+      H2Internals h2 = internals(connectionType(connection));
+      database = installIfEmbedded(h2, connection);
+      if (database != null && checkpoint) {
+        h2.checkpoint(database);
+      }
     } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
       throw new SQLException(unprotectedMessage(e), e);
     }
-    if (!isEmbedded) {
+    if (database == null) {
       throw new SQLException("a client cannot protect the file of an H2 server. " + SERVER_ADVICE);
     }
     try (Statement statement = connection.createStatement()) {
-      statement.execute("SET " + PROTECTED_VARIABLE + " = TRUE");
+      // Each SET makes H2 recompile the prepared statements of all sessions.
+      if (!hasRequestedProtection(statement)) {
+        statement.execute("SET " + PROTECTED_VARIABLE + " = TRUE");
+      }
     }
   }
 
-  /** Protects the file of a connection, and returns false if another process serves it. */
-  private static boolean installIfEmbedded(H2Internals h2, Connection connection)
+  private static H2Internals internals(Class<?> connectionType)
+      throws ReflectiveOperationException {
+    H2Internals h2 = cachedInternals;
+    if (h2 == null || !h2.connectionType().equals(connectionType)) {
+      h2 = new H2Internals(new H2Reflection(connectionType.getClassLoader()));
+      cachedInternals = h2;
+    }
+    return h2;
+  }
+
+  /** Protects and returns the database of a connection, or returns null if it is not embedded. */
+  private static @Nullable Object installIfEmbedded(H2Internals h2, Connection connection)
       throws SQLException {
     requireKnownVersion(connection.getMetaData());
     Object database = h2.database(connection);
     if (database != null) {
       install(h2, database);
     }
-    return database != null;
+    return database;
   }
 
   private static void install(H2Internals h2, Object database) {
@@ -91,17 +113,20 @@ public final class H2File {
     }
   }
 
-  /** Returns whether the server of a connection has protected its file, and warns if it has not. */
-  public static boolean checkServer(Statement statement, Consumer<String> warnings)
+  /** Gives a warning unless the server of a connection has protected its file. */
+  public static void checkServer(Statement statement, Consumer<String> warnings)
       throws SQLException {
-    try (ResultSet row = statement.executeQuery("SELECT " + PROTECTED_VARIABLE)) {
-      if (row.next() && row.getBoolean(1)) {
-        return true;
-      }
+    if (!hasRequestedProtection(statement)) {
+      warnings.accept(
+          "a crash of the H2 server may leave part of a transaction in its file. " + SERVER_ADVICE);
     }
-    warnings.accept(
-        "a crash of the H2 server may leave part of a transaction in its file. " + SERVER_ADVICE);
-    return false;
+  }
+
+  /** Returns whether the session of a statement has protected its file, as with {@code INIT}. */
+  public static boolean hasRequestedProtection(Statement statement) throws SQLException {
+    try (ResultSet row = statement.executeQuery("SELECT " + PROTECTED_VARIABLE)) {
+      return row.next() && row.getBoolean(1);
+    }
   }
 
   private static String unprotectedMessage(Exception cause) {

@@ -111,6 +111,10 @@ final class H2Internals {
     run(classes.method("mvstore.MVStore", "close"), inMemory);
   }
 
+  Class<?> connectionType() {
+    return connectionType;
+  }
+
   LockedUndoLogs lockedUndoLogs() {
     return lockedUndoLogs;
   }
@@ -150,7 +154,10 @@ final class H2Internals {
    * Writes all unsaved changes to the file. Unlike the SQL statement, this needs no admin rights.
    */
   void checkpoint(Object database) {
-    run(flushStore, call(getStore, database));
+    DeferredInterrupt interrupt = DeferredInterrupt.begin();
+    try (interrupt) {
+      run(flushStore, call(getStore, database));
+    }
   }
 
   /** Returns the stored settings of a database by their names. */
@@ -163,10 +170,10 @@ final class H2Internals {
     write(settings, database, replacement);
   }
 
-  /** Returns whether a table of {@link #settings} or {@link #maps} has replaced H2's own table. */
-  static boolean isReplacement(Map<?, ?> table) {
+  /** Returns whether the library has replaced H2's own {@link #settings} or {@link #maps}. */
+  static boolean isReplacement(Map<?, ?> map) {
     // The replacement may be from a copy of this library in another class loader.
-    return !table.getClass().equals(ConcurrentHashMap.class);
+    return !map.getClass().equals(ConcurrentHashMap.class);
   }
 
   Object store(Object database) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the write delay of an H2 database at 0. With a delay, a crash can lose recent commits, and
  * in H2 2.5 it can corrupt the file. This class is thread-safe.
  *
- * <p>The guard replaces the table in which the database keeps its settings. {@code SET WRITE_DELAY}
+ * <p>The guard replaces the map in which the database keeps its settings. {@code SET WRITE_DELAY}
  * looks up its entry there right after it has changed the delay, so the guard can revert the change
  * before the statement returns. H2 runs the same statement for a setting in a URL.
  */
