@@ -13,7 +13,7 @@ import java.sql.SQLException;
  * this statement once:
  *
  * <pre>{@code
- * CREATE ALIAS PROTECT_FILE FOR 'dev.lockstep.durable.jdbc.H2Protection.install'
+ * CREATE ALIAS PUBLIC.PROTECT_FILE FOR 'dev.lockstep.durable.jdbc.H2Protection.install'
  * }</pre>
  *
  * <p>Then add {@code ;INIT=CALL PUBLIC.PROTECT_FILE()} to the JDBC URL.
@@ -34,9 +34,9 @@ public final class H2Protection {
   }
 
   /**
-   * Protects the file as {@link #install(Connection)} does, and can then write all unsaved changes
-   * to it. {@link Durable} calls this method through the alias if its database user may not run
-   * {@code CHECKPOINT}.
+   * Protects the file as {@link #install(Connection)} does and, if requested, writes all unsaved
+   * changes to it. Unlike {@code CHECKPOINT}, this needs no admin rights. If the alias exists,
+   * {@link Durable} calls this method through it after each commit.
    *
    * @param checkpoint whether to write the unsaved changes
    * @throws SQLException for the same reasons as {@link #install(Connection)}

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.h2.engine.SessionLocal;
+import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RootReference;
@@ -190,14 +191,14 @@ class H2SnapshotTest {
           """
           CREATE USER clerk PASSWORD '';
           GRANT ALTER ANY SCHEMA TO clerk;
-          CREATE ALIAS PROTECT_FILE FOR 'dev.lockstep.durable.jdbc.H2Protection.install'
+          CREATE ALIAS "any name" FOR 'dev.lockstep.durable.jdbc.H2Protection.install'
           """);
     }
     Server server = Server.createTcpServer("-tcpPort", "0").start();
     Path file = directory.resolve("bank");
     String url =
         isRemote
-            ? "jdbc:h2:tcp://localhost:%d/%s;INIT=CALL PUBLIC.PROTECT_FILE()"
+            ? "jdbc:h2:tcp://localhost:%d/%s;INIT=CALL \"any name\"()"
                 .formatted(server.getPort(), file)
             : "jdbc:h2:" + file;
     try (Durable durable =
@@ -214,6 +215,30 @@ class H2SnapshotTest {
       assertThat(totalBalanceAfterCrash(reopened)).isEqualTo(ACCOUNTS);
     } finally {
       server.stop();
+    }
+  }
+
+  @Test
+  void a_call_waits_for_a_write_that_h2_runs_in_the_background() throws Exception {
+    try (Connection connection = connect("bank");
+        Durable durable =
+            Durable.on(JdbcProxies.source(() -> connect("bank"))).concurrency(0).start()) {
+      MVStore store = store(connection);
+      // This prolongs the moment before the protection reverts a client's write delay.
+      store.setAutoCommitDelay(1_000_000);
+      Field executor = FileStore.class.getDeclaredField("bufferSaveExecutor");
+      executor.setAccessible(true);
+      Future<Boolean> slowWrite =
+          ((ExecutorService) executor.get(store.getFileStore()))
+              .submit(
+                  () -> {
+                    Waiting.injectDelay(Duration.ofMillis(500));
+                    return true;
+                  });
+
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+
+      assertThat(slowWrite).isDone();
     }
   }
 

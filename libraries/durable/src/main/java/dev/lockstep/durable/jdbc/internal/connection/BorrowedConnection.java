@@ -194,6 +194,7 @@ public final class BorrowedConnection implements AutoCloseable {
       file.checkpoint(connection);
     }
     if (file != null) {
+      file.awaitBackgroundWrites(connection);
       file.compactIfDue(connection);
     }
   }

@@ -1,16 +1,11 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import static dev.lockstep.durable.jdbc.internal.connection.SqlDialect.queryString;
-
 import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,23 +35,6 @@ public record DatabaseSetup(
     boolean survivesInterrupts,
     List<String> warnings) {
 
-  /**
-   * The H2 file systems whose files an interrupt does not close. {@code async} and {@code retry}
-   * are not among them: an interrupt closes their files less often, but does so if it hits a commit
-   * that is waiting for a lock.
-   */
-  private static final Pattern UNINTERRUPTIBLE =
-      Pattern.compile("(^|:)(memFS|memLZF|nioMemFS|nioMemLZF):");
-
-  /**
-   * Matches the URL of a server on the same machine, where no firewall or failover can silence a
-   * connection.
-   */
-  private static final Pattern LOOPBACK = Pattern.compile("//(localhost|127\\.0\\.0\\.1)[:/]");
-
-  private static final String ADMIN_REQUIRED = "90040";
-  private static final String FUNCTION_NOT_FOUND = "90022";
-
   /** Returns the setup that is assumed until the database has been examined. */
   public static DatabaseSetup assumed(SqlDialect dialect) {
     return new DatabaseSetup(dialect, null, null, false, false, null, null, true, List.of());
@@ -71,7 +49,7 @@ public record DatabaseSetup(
   static DatabaseSetup of(Connection connection) throws SQLException {
     return SqlDialect.of(connection) == SqlDialect.POSTGRESQL
         ? ofPostgres(connection)
-        : ofH2(connection);
+        : H2Setup.examine(connection);
   }
 
   /** Returns a copy for a database that has turned out to be behind a proxy. */
@@ -123,103 +101,6 @@ public record DatabaseSetup(
       if (driver != null && !connection.isClosed()) {
         int unused = driver.swapPrepareThreshold(connection, threshold);
       }
-    }
-  }
-
-  private static DatabaseSetup ofH2(Connection connection) throws SQLException {
-    String url = String.valueOf(connection.getMetaData().getURL());
-    boolean isRemote = url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:");
-    List<String> warnings = new ArrayList<>();
-    if (isRemote && !LOOPBACK.matcher(url).find()) {
-      warnings.add(
-          "H2 waits without limit for a server that has gone silent, unless its URL has a"
-              + " NETWORK_TIMEOUT; set that to half the lease, in milliseconds");
-    }
-    try (Statement statement = connection.createStatement()) {
-      String file = queryString(connection, "SELECT DATABASE_PATH()");
-      boolean isWritableFile = file != null && !connection.isReadOnly();
-      String checkpointSql = isWritableFile ? prepareCheckpoints(statement) : null;
-      boolean survives = file == null || isRemote || UNINTERRUPTIBLE.matcher(file).find();
-      if (!survives) {
-        warnings.add(
-            "an interrupt would close the H2 file "
-                + file
-                + ", so steps are not interrupted when their time is over, their execution is"
-                + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
-                + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
-      }
-      if (isWritableFile && isRemote) {
-        H2File.checkServer(statement, warnings::add);
-      }
-      H2File own =
-          isWritableFile && !isRemote
-              ? H2File.of(connection, /* isOnDisk= */ !survives, warnings::add)
-              : null;
-      boolean canCheckpoint =
-          checkpointSql != null || (own != null && own.isProtectedLocally(connection));
-      if (isWritableFile && !canCheckpoint) {
-        checkWriteDelay(connection, isRemote, warnings);
-      }
-      return new DatabaseSetup(
-          SqlDialect.H2,
-          null,
-          null,
-          false,
-          false,
-          checkpointSql,
-          own,
-          survives,
-          List.copyOf(warnings));
-    }
-  }
-
-  /**
-   * Turns off H2's write delay and returns a statement that writes all commits to the file, or
-   * returns null if this database user cannot do that with SQL.
-   */
-  private static @Nullable String prepareCheckpoints(Statement statement) throws SQLException {
-    if (tryExecute(statement, "SET WRITE_DELAY 0", ADMIN_REQUIRED)) {
-      return "CHECKPOINT";
-    }
-    return H2File.hasRequestedProtection(statement)
-            && tryExecute(statement, H2File.CHECKPOINT_CALL, FUNCTION_NOT_FOUND)
-        ? H2File.CHECKPOINT_CALL
-        : null;
-  }
-
-  /** Runs a statement, and returns false if it fails with the given SQL state. */
-  private static boolean tryExecute(Statement statement, String sql, String toleratedState)
-      throws SQLException {
-    try {
-      statement.execute(sql);
-      return true;
-    } catch (SQLException e) {
-      if (!toleratedState.equals(e.getSQLState())) {
-        throw e;
-      }
-      return false;
-    }
-  }
-
-  /** Rejects an embedded database that may delay its writes, or warns about such a server. */
-  private static void checkWriteDelay(
-      Connection connection, boolean isRemote, List<String> warnings) throws SQLException {
-    // There is one row for the value that was once set, and one for the value in effect.
-    String delay =
-        queryString(
-            connection,
-            "SELECT MAX(SETTING_VALUE) FROM INFORMATION_SCHEMA.SETTINGS"
-                + " WHERE UPPER(SETTING_NAME) = 'WRITE_DELAY'");
-    if (!"0".equals(delay)) {
-      String problem =
-          "H2 writes a commit up to "
-              + delay
-              + " ms late, so a crash would lose executions, and this user may not set WRITE_DELAY."
-              + " Connect as an admin, or have one keep the database open with WRITE_DELAY=0";
-      if (!isRemote) {
-        throw new WriteDelayException(problem);
-      }
-      warnings.add(problem);
     }
   }
 

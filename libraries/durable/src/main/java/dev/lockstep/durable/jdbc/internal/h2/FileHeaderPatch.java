@@ -52,8 +52,7 @@ final class FileHeaderPatch {
 
   /** Returns the patch, or null if this version of H2 does not need it. */
   static @Nullable FileHeaderPatch of(H2Reflection classes) throws ReflectiveOperationException {
-    int minorVersion = classes.field("engine.Constants", "VERSION_MINOR").getInt(null);
-    return minorVersion == AFFECTED_MINOR_VERSION ? new FileHeaderPatch(classes) : null;
+    return classes.minorVersion() == AFFECTED_MINOR_VERSION ? new FileHeaderPatch(classes) : null;
   }
 
   void install(Object store) {

@@ -2,7 +2,6 @@ package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
@@ -11,17 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The file of an H2 database that is embedded in this process. This class is thread-safe. */
 public final class H2File {
-  /** Does what {@code CHECKPOINT} does, without admin rights, if the documented alias exists. */
-  public static final String CHECKPOINT_CALL = "CALL PUBLIC.PROTECT_FILE(TRUE)";
-
+  private static final String WRITE_FAILURE = "the H2 file cannot be written";
   private static final int NEWEST_MINOR_VERSION = 6;
-  private static final String PROTECTED_VARIABLE = "@LOCKSTEP_FILE_PROTECTED";
-  private static final String SERVER_ADVICE =
-      "Put lockstep-durable on the server's class path, run CREATE ALIAS PROTECT_FILE FOR"
-          + " 'dev.lockstep.durable.jdbc.H2Protection.install' once, and add"
-          + " ;INIT=CALL PUBLIC.PROTECT_FILE() to the URL";
 
-  /** The members that the last request used. A client may make a request after each commit. */
+  /** Caches the reflective lookups, because a client may request a checkpoint after each commit. */
   private static volatile @Nullable H2Internals cachedInternals;
 
   private final H2Internals h2;
@@ -60,7 +52,7 @@ public final class H2File {
     return file;
   }
 
-  /** Protects the file of a connection, and records that in a variable of its session. */
+  /** Protects the file of a connection, and optionally writes all unsaved changes to it. */
   public static void protectOnRequest(Connection connection, boolean checkpoint)
       throws SQLException {
     Object database;
@@ -74,12 +66,13 @@ public final class H2File {
       throw new SQLException(unprotectedMessage(e), e);
     }
     if (database == null) {
-      throw new SQLException("a client cannot protect the file of an H2 server. " + SERVER_ADVICE);
+      throw new SQLException(
+          "a client cannot protect the file of an H2 server. " + ProtectionAlias.ADVICE);
     }
-    try (Statement statement = connection.createStatement()) {
-      // Each SET makes H2 recompile the prepared statements of all sessions.
-      if (!hasRequestedProtection(statement)) {
-        statement.execute("SET " + PROTECTED_VARIABLE + " = TRUE");
+    // Checkpoints are frequent, and setting a variable makes H2 recompile all prepared statements.
+    if (!checkpoint) {
+      try (Statement statement = connection.createStatement()) {
+        ProtectionAlias.recordCall(statement);
       }
     }
   }
@@ -110,22 +103,6 @@ public final class H2File {
     try (interrupt) {
       MapRegistry.install(h2, database);
       WriteDelayGuard.install(h2, database);
-    }
-  }
-
-  /** Gives a warning unless the server of a connection has protected its file. */
-  public static void checkServer(Statement statement, Consumer<String> warnings)
-      throws SQLException {
-    if (!hasRequestedProtection(statement)) {
-      warnings.accept(
-          "a crash of the H2 server may leave part of a transaction in its file. " + SERVER_ADVICE);
-    }
-  }
-
-  /** Returns whether the session of a statement has protected its file, as with {@code INIT}. */
-  public static boolean hasRequestedProtection(Statement statement) throws SQLException {
-    try (ResultSet row = statement.executeQuery("SELECT " + PROTECTED_VARIABLE)) {
-      return row.next() && row.getBoolean(1);
     }
   }
 
@@ -184,7 +161,12 @@ public final class H2File {
 
   /** Does what {@code CHECKPOINT} does, without admin rights, if this process serves the file. */
   public void checkpoint(Connection connection) throws SQLException {
-    ifEmbedded(connection, "the H2 file cannot be written", h2::checkpoint);
+    ifEmbedded(connection, WRITE_FAILURE, h2::checkpoint);
+  }
+
+  /** Waits for the writes that {@code CHECKPOINT} ignores, if this process serves the file. */
+  public void awaitBackgroundWrites(Connection connection) throws SQLException {
+    ifEmbedded(connection, WRITE_FAILURE, h2::awaitBackgroundWrites);
   }
 
   private void ifEmbedded(Connection connection, String failure, Consumer<Object> action)

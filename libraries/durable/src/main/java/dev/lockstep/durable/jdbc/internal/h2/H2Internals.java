@@ -59,6 +59,7 @@ final class H2Internals {
   private final Method needFlush;
   private final Method isLockedByCurrentThread;
   private final H2Transactions transactions;
+  private final BackgroundWrites backgroundWrites;
   private final LockedUndoLogs lockedUndoLogs;
   private final @Nullable FileHeaderPatch headerPatch;
   private final Map<?, ?> closedMap;
@@ -100,6 +101,7 @@ final class H2Internals {
         classes.constructor("mvstore.MVMap$EqualsDecisionMaker", keyType.getType(), Object.class);
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
+    backgroundWrites = new BackgroundWrites(classes);
     lockedUndoLogs = new LockedUndoLogs(classes);
     headerPatch = FileHeaderPatch.of(classes);
 
@@ -157,7 +159,12 @@ final class H2Internals {
     DeferredInterrupt interrupt = DeferredInterrupt.begin();
     try (interrupt) {
       run(flushStore, call(getStore, database));
+      awaitBackgroundWrites(database);
     }
+  }
+
+  void awaitBackgroundWrites(Object database) {
+    backgroundWrites.await(store(database));
   }
 
   /** Returns the stored settings of a database by their names. */

@@ -12,6 +12,10 @@ record H2Reflection(ClassLoader loader) {
     return Class.forName("org.h2." + name, false, loader);
   }
 
+  int minorVersion() throws ReflectiveOperationException {
+    return field("engine.Constants", "VERSION_MINOR").getInt(null);
+  }
+
   Method method(String type, String name, Class<?>... parameters)
       throws ReflectiveOperationException {
     Method method = type(type).getDeclaredMethod(name, parameters);

@@ -1,0 +1,146 @@
+package dev.lockstep.durable.jdbc.internal.connection;
+
+import static dev.lockstep.durable.jdbc.internal.connection.SqlDialect.queryString;
+
+import dev.lockstep.durable.jdbc.internal.connection.DatabaseSetup.WriteDelayException;
+import dev.lockstep.durable.jdbc.internal.h2.H2File;
+import dev.lockstep.durable.jdbc.internal.h2.ProtectionAlias;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the {@link DatabaseSetup} of an H2 database, and makes its commits survive a crash.
+ */
+final class H2Setup {
+  /**
+   * The H2 file systems whose files an interrupt does not close. {@code async} and {@code retry}
+   * are not among them: an interrupt closes their files less often, but does so if it hits a commit
+   * that is waiting for a lock.
+   */
+  private static final Pattern UNINTERRUPTIBLE =
+      Pattern.compile("(^|:)(memFS|memLZF|nioMemFS|nioMemLZF):");
+
+  /**
+   * Matches the URL of a server on the same machine, where no firewall or failover can silence a
+   * connection.
+   */
+  private static final Pattern LOOPBACK = Pattern.compile("//(localhost|127\\.0\\.0\\.1)[:/]");
+
+  private static final String ADMIN_REQUIRED = "90040";
+
+  private final Connection connection;
+  private final String url;
+  private final boolean isRemote;
+  private final List<String> warnings = new ArrayList<>();
+  private @Nullable String checkpointSql;
+  private @Nullable H2File embeddedFile;
+
+  private H2Setup(Connection connection) throws SQLException {
+    this.connection = connection;
+    url = String.valueOf(connection.getMetaData().getURL());
+    isRemote = url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:");
+  }
+
+  static DatabaseSetup examine(Connection connection) throws SQLException {
+    return new H2Setup(connection).examine();
+  }
+
+  private DatabaseSetup examine() throws SQLException {
+    if (isRemote && !LOOPBACK.matcher(url).find()) {
+      warnings.add(
+          "H2 waits without limit for a server that has gone silent, unless its URL has a"
+              + " NETWORK_TIMEOUT; set that to half the lease, in milliseconds");
+    }
+    String file = queryString(connection, "SELECT DATABASE_PATH()");
+    boolean survives = file == null || isRemote || UNINTERRUPTIBLE.matcher(file).find();
+    if (!survives) {
+      warnings.add(
+          "an interrupt would close the H2 file "
+              + file
+              + ", so steps are not interrupted when their time is over, their execution is"
+              + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
+              + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
+    }
+    if (file != null && !connection.isReadOnly()) {
+      try (Statement statement = connection.createStatement()) {
+        prepareWritableFile(statement, /* isOnDisk= */ !survives);
+      }
+    }
+    return new DatabaseSetup(
+        SqlDialect.H2,
+        null,
+        null,
+        false,
+        false,
+        checkpointSql,
+        embeddedFile,
+        survives,
+        List.copyOf(warnings));
+  }
+
+  private void prepareWritableFile(Statement statement, boolean isOnDisk) throws SQLException {
+    boolean isAdmin = disableWriteDelay(statement);
+    if (!isRemote) {
+      embeddedFile = H2File.of(connection, isOnDisk, warnings::add);
+    } else if (!ProtectionAlias.wasCalled(statement)) {
+      warnings.add(
+          "a crash of the H2 server may leave part of a transaction in its file. "
+              + ProtectionAlias.ADVICE);
+    }
+    // The alias is preferred, because CHECKPOINT does not wait for H2's background writes.
+    String call = ProtectionAlias.findCheckpointCall(statement);
+    checkpointSql = call == null && isAdmin ? "CHECKPOINT" : call;
+    boolean isProtectedLocally =
+        embeddedFile != null && embeddedFile.isProtectedLocally(connection);
+    if (checkpointSql == null && !isProtectedLocally) {
+      checkWriteDelay();
+      warnings.add(
+          "this user may not run CHECKPOINT, so a call may return data that H2 has not written"
+              + " yet. Connect as an admin, or protect the file as follows. "
+              + ProtectionAlias.ADVICE);
+    }
+  }
+
+  /**
+   * Turns off H2's write delay, and returns whether this database user is allowed to do so. Before
+   * version 2.6, H2 forgets the setting whenever it closes the file, which happens when the last
+   * connection is closed.
+   */
+  private static boolean disableWriteDelay(Statement statement) throws SQLException {
+    try {
+      statement.execute("SET WRITE_DELAY 0");
+      return true;
+    } catch (SQLException e) {
+      if (!ADMIN_REQUIRED.equals(e.getSQLState())) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Rejects an embedded database that may delay its writes, or warns about such a server. */
+  private void checkWriteDelay() throws SQLException {
+    // There is one row for the value that was once set, and one for the value in effect.
+    String delay =
+        queryString(
+            connection,
+            "SELECT MAX(SETTING_VALUE) FROM INFORMATION_SCHEMA.SETTINGS"
+                + " WHERE UPPER(SETTING_NAME) = 'WRITE_DELAY'");
+    if (!"0".equals(delay)) {
+      String problem =
+          "H2 writes a commit up to "
+              + delay
+              + " ms late, so a crash would lose executions, and this user may not set WRITE_DELAY."
+              + " Connect as an admin, or have one keep the database open with WRITE_DELAY=0";
+      if (!isRemote) {
+        throw new WriteDelayException(problem);
+      }
+      warnings.add(problem);
+    }
+  }
+}
