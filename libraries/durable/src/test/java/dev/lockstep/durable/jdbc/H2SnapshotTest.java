@@ -187,12 +187,12 @@ class H2SnapshotTest {
     try (Connection admin = connect("bank")) {
       createTables(admin);
       DurableFixture.execute(
-          admin,
-          """
-          CREATE USER clerk PASSWORD '';
-          GRANT ALTER ANY SCHEMA TO clerk;
-          CREATE ALIAS "any name" FOR 'dev.lockstep.durable.jdbc.H2Protection.install'
-          """);
+          admin, "CREATE USER clerk PASSWORD ''; GRANT ALTER ANY SCHEMA TO clerk");
+      if (isRemote) {
+        DurableFixture.execute(
+            admin,
+            "CREATE ALIAS \"any name\" FOR 'dev.lockstep.durable.jdbc.H2Protection.install'");
+      }
     }
     Server server = Server.createTcpServer("-tcpPort", "0").start();
     Path file = directory.resolve("bank");
