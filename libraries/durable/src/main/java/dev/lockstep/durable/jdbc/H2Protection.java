@@ -35,8 +35,9 @@ public final class H2Protection {
 
   /**
    * Protects the file as {@link #install(Connection)} does and, if requested, writes all unsaved
-   * changes to it. Unlike {@code CHECKPOINT}, this needs no admin rights. If the alias exists,
-   * {@link Durable} calls this method through it after each commit.
+   * changes to it. Unlike {@code CHECKPOINT}, this needs no admin rights. If another process serves
+   * the file and the alias exists, {@link Durable} calls this method through the alias after each
+   * commit.
    *
    * @param checkpoint whether to write the unsaved changes
    * @throws SQLException for the same reasons as {@link #install(Connection)}

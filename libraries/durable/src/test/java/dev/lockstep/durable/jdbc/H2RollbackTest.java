@@ -277,6 +277,20 @@ class H2RollbackTest {
     }
   }
 
+  @Test
+  void a_client_that_cannot_request_a_checkpoint_gets_a_warning() throws SQLException {
+    execute(other, "CREATE USER clerk PASSWORD ''; GRANT ALTER ANY SCHEMA TO clerk");
+    Server server = Server.createTcpServer("-tcpPort", "0").start();
+    try {
+      url =
+          "jdbc:h2:tcp://localhost:%d/%s;USER=clerk"
+              .formatted(server.getPort(), directory.resolve("bank"));
+      assertThat(startupWarnings()).anyMatch(warning -> warning.contains("may not run CHECKPOINT"));
+    } finally {
+      server.stop();
+    }
+  }
+
   private void assertCrashKeepsDeposit(String database) throws SQLException {
     execute(slow, "UPDATE account SET balance = -1 WHERE id <= 2");
     planDepositAndCrash(database);

@@ -3,6 +3,7 @@ package dev.lockstep.durable.jdbc;
 import static dev.lockstep.durable.jdbc.EmbeddedH2.session;
 import static dev.lockstep.durable.jdbc.EmbeddedH2.store;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import dev.lockstep.waiting.Waiting;
@@ -25,8 +26,10 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.h2.engine.SessionLocal;
 import org.h2.mvstore.FileStore;
@@ -178,6 +181,67 @@ class H2SnapshotTest {
       connect("bank;WRITE_DELAY=1000000").close();
       DurableFixture.execute(connection, "UPDATE account SET balance = 2");
       assertThat(totalBalanceAfterCrash(connection)).isEqualTo(2 * ACCOUNTS);
+    }
+  }
+
+  @ParameterizedTest(name = "auto-commit: {0}")
+  @ValueSource(booleans = {false, true})
+  void a_commit_survives_a_crash_before_a_write_delay_is_reverted(boolean autoCommit)
+      throws Exception {
+    try (Connection connection = connect("bank")) {
+      H2Protection.install(connection);
+      createTables(connection);
+      connection.setAutoCommit(autoCommit);
+      // This is the first half of another session's SET WRITE_DELAY.
+      store(connection).setAutoCommitDelay(1_000_000);
+
+      DurableFixture.execute(connection, "UPDATE account SET balance = 1");
+      if (!autoCommit) {
+        connection.commit();
+      }
+
+      assertThat(totalBalanceAfterCrash(connection)).isEqualTo(ACCOUNTS);
+    }
+  }
+
+  @Test
+  void a_query_may_be_interrupted_before_a_write_delay_is_reverted() throws Exception {
+    try (Connection writer = connect("bank");
+        Connection reader = connect("bank")) {
+      H2Protection.install(writer);
+      createTables(writer);
+      MVStore store = store(writer);
+      store.setAutoCommitDelay(-1);
+      DurableFixture.execute(writer, "UPDATE account SET balance = 1");
+      store.setAutoCommitDelay(1_000_000);
+      FutureTask<String> query = new FutureTask<>(() -> DurableFixture.text(reader, "SELECT 1"));
+
+      Field field = MVStore.class.getDeclaredField("storeLock");
+      field.setAccessible(true);
+      ReentrantLock storeLock = (ReentrantLock) field.get(store);
+      storeLock.lock();
+      try {
+        Thread thread = Thread.ofPlatform().start(query);
+        Waiting.until(storeLock::hasQueuedThreads);
+        thread.interrupt();
+      } finally {
+        storeLock.unlock();
+      }
+
+      assertThat(query.get()).isEqualTo("1");
+      assertThat(totalBalanceAfterCrash(writer)).isEqualTo(ACCOUNTS);
+    }
+  }
+
+  @Test
+  void a_checkpoint_fails_if_h2_has_closed_the_file() throws Exception {
+    try (Connection connection = connect("bank")) {
+      H2Protection.install(connection);
+      store(connection).closeImmediately();
+
+      assertThatExceptionOfType(SQLException.class)
+          .isThrownBy(() -> H2Protection.install(connection, /* checkpoint= */ true))
+          .withMessageContaining("H2 cannot write it");
     }
   }
 

@@ -188,14 +188,10 @@ public final class BorrowedConnection implements AutoCloseable {
     // a client or a reopening of the file can change WRITE_DELAY.
     H2File file = setup.file();
     String checkpointSql = setup.checkpointSql();
-    if (checkpointSql != null) {
-      execute(checkpointSql);
-    } else if (file != null) {
-      file.checkpoint(connection);
-    }
-    if (file != null) {
-      file.awaitBackgroundWrites(connection);
+    if (file != null && file.tryCheckpoint(connection)) {
       file.compactIfDue(connection);
+    } else if (checkpointSql != null) {
+      execute(checkpointSql);
     }
   }
 

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The file of an H2 database that is embedded in this process. This class is thread-safe. */
 public final class H2File {
-  private static final String WRITE_FAILURE = "the H2 file cannot be written";
   private static final int NEWEST_MINOR_VERSION = 6;
 
   /** Caches the reflective lookups, because a client may request a checkpoint after each commit. */
@@ -36,9 +35,9 @@ public final class H2File {
       Connection connection, boolean isOnDisk, Consumer<String> warnings) {
     H2File file = null;
     try {
-      H2Reflection classes = new H2Reflection(connectionType(connection).getClassLoader());
-      H2Internals h2 = new H2Internals(classes);
-      FileCompactor compactor = FileCompactor.of(classes, h2);
+      Class<?> type = connectionType(connection);
+      H2Internals h2 = internals(type);
+      FileCompactor compactor = FileCompactor.of(new H2Reflection(type.getClassLoader()), h2);
       file = new H2File(h2, /* isProtected= */ false, compactor);
       if (isOnDisk) {
         installIfEmbedded(h2, connection);
@@ -159,23 +158,24 @@ public final class H2File {
     }
   }
 
-  /** Does what {@code CHECKPOINT} does, without admin rights, if this process serves the file. */
-  public void checkpoint(Connection connection) throws SQLException {
-    ifEmbedded(connection, WRITE_FAILURE, h2::checkpoint);
+  /**
+   * Writes all unsaved changes to the file. Unlike {@code CHECKPOINT}, this needs no admin rights,
+   * and it waits for H2's background writes.
+   *
+   * @return false if nothing was done, because another process serves the file
+   */
+  public boolean tryCheckpoint(Connection connection) throws SQLException {
+    return ifEmbedded(connection, "the H2 file cannot be written", h2::checkpoint);
   }
 
-  /** Waits for the writes that {@code CHECKPOINT} ignores, if this process serves the file. */
-  public void awaitBackgroundWrites(Connection connection) throws SQLException {
-    ifEmbedded(connection, WRITE_FAILURE, h2::awaitBackgroundWrites);
-  }
-
-  private void ifEmbedded(Connection connection, String failure, Consumer<Object> action)
+  private boolean ifEmbedded(Connection connection, String failure, Consumer<Object> action)
       throws SQLException {
     try {
       Object database = h2.database(connection);
       if (database != null) {
         action.accept(database);
       }
+      return database != null;
     } catch (RuntimeException e) {
       // H2 wraps its own errors, for example if the database has been closed.
       throw e.getCause() instanceof SQLException own

@@ -1,6 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.call;
+import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.proxyFor;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.read;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.run;
 import static dev.lockstep.durable.jdbc.internal.h2.H2Reflection.write;
@@ -9,7 +10,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -37,7 +37,9 @@ final class H2Internals {
   private final Field settings;
   private final Method setWriteDelay;
   private final Method getStore;
-  private final Method flushStore;
+  private final Method writeStore;
+  private final Method isReadOnly;
+  private final Method checkOpen;
   private final Method getMvStore;
   private final Method getTransactionStore;
   private final Field maps;
@@ -60,6 +62,7 @@ final class H2Internals {
   private final Method isLockedByCurrentThread;
   private final H2Transactions transactions;
   private final BackgroundWrites backgroundWrites;
+  private final StatementHook statementHook;
   private final LockedUndoLogs lockedUndoLogs;
   private final @Nullable FileHeaderPatch headerPatch;
   private final Map<?, ?> closedMap;
@@ -73,7 +76,6 @@ final class H2Internals {
     settings = classes.field("engine.Database", "settings");
     setWriteDelay = classes.method("engine.Database", "setWriteDelay", int.class);
     getStore = classes.method("engine.Database", "getStore");
-    flushStore = classes.method("mvstore.db.Store", "flush");
     getMvStore = classes.method("mvstore.db.Store", "getMvStore");
     getTransactionStore = classes.method("mvstore.db.Store", "getTransactionStore");
 
@@ -82,6 +84,9 @@ final class H2Internals {
     storeLock = classes.field("mvstore.MVStore", "storeLock");
     unsavedMemory = classes.field("mvstore.MVStore", "unsavedMemory");
     getWriteDelay = classes.method("mvstore.MVStore", "getAutoCommitDelay");
+    writeStore = classes.method("mvstore.MVStore", "commit");
+    isReadOnly = classes.method("mvstore.MVStore", "isReadOnly");
+    checkOpen = classes.method("mvstore.MVStore", "checkOpen");
     needStore = classes.method("mvstore.MVStore", "needStore");
 
     Class<?> root = classes.type("mvstore.RootReference");
@@ -102,6 +107,7 @@ final class H2Internals {
     needFlush = classes.method("mvstore.RootReference", "needFlush");
     transactions = new H2Transactions(classes);
     backgroundWrites = new BackgroundWrites(classes);
+    statementHook = new StatementHook(classes);
     lockedUndoLogs = new LockedUndoLogs(classes);
     headerPatch = FileHeaderPatch.of(classes);
 
@@ -115,6 +121,10 @@ final class H2Internals {
 
   Class<?> connectionType() {
     return connectionType;
+  }
+
+  StatementHook statementHook() {
+    return statementHook;
   }
 
   LockedUndoLogs lockedUndoLogs() {
@@ -139,12 +149,16 @@ final class H2Internals {
     return getDatabase.getDeclaringClass().isInstance(session) ? call(getDatabase, session) : null;
   }
 
+  int writeDelayMillis(Object store) {
+    return (Integer) call(getWriteDelay, store);
+  }
+
   /**
    * Makes H2 write each commit to the file before the commit returns. Unlike the SQL statement,
    * this needs no admin rights.
    */
   void disableWriteDelay(Object database) {
-    if ((Integer) call(getWriteDelay, store(database)) == 0) {
+    if (writeDelayMillis(store(database)) == 0) {
       return;
     }
     run(setWriteDelay, database, 0);
@@ -153,18 +167,21 @@ final class H2Internals {
   }
 
   /**
-   * Writes all unsaved changes to the file. Unlike the SQL statement, this needs no admin rights.
+   * Writes all unsaved changes to the file. The SQL statement needs admin rights, and in H2 2.1 it
+   * skips the write if it finds something to compact.
    */
   void checkpoint(Object database) {
+    Object store = store(database);
+    if ((Boolean) call(isReadOnly, store)) {
+      return;
+    }
     DeferredInterrupt interrupt = DeferredInterrupt.begin();
     try (interrupt) {
-      run(flushStore, call(getStore, database));
-      awaitBackgroundWrites(database);
+      run(writeStore, store);
+      backgroundWrites.await(store);
+      // A store that was closed after a failed write ignores further writes.
+      run(checkOpen, store);
     }
-  }
-
-  void awaitBackgroundWrites(Object database) {
-    backgroundWrites.await(store(database));
   }
 
   /** Returns the stored settings of a database by their names. */
@@ -233,7 +250,7 @@ final class H2Internals {
           }
           return call(method, original, arguments);
         };
-    write(keyType, map, dataType(handler));
+    write(keyType, map, proxyFor(keyType, handler));
   }
 
   /** Returns the top page of a map's tree, which a change replaces but a lock does not. */
@@ -250,17 +267,12 @@ final class H2Internals {
   void replaceIfUnchanged(Map<?, ?> map, Object expectedRootPage, Object key, Object value) {
     // The comparator ignores its arguments, so the expected value below is only a placeholder.
     Object comparator =
-        dataType((proxy, method, arguments) -> rootPage(map) == expectedRootPage ? 0 : 1);
+        proxyFor(keyType, (proxy, method, arguments) -> rootPage(map) == expectedRootPage ? 0 : 1);
     try {
       run(operate, map, key, value, putIfEqual.newInstance(comparator, new Object()));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  private Object dataType(InvocationHandler handler) {
-    Class<?> type = keyType.getType();
-    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
   }
 
   boolean isUndoLog(Map<?, ?> map) {

@@ -2,8 +2,10 @@ package dev.lockstep.durable.jdbc.internal.h2;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up and uses members of H2, including private ones. Class names omit {@code org.h2}. */
@@ -43,6 +45,12 @@ record H2Reflection(ClassLoader loader) {
     Field field = type(type).getDeclaredField(name);
     field.setAccessible(true);
     return field;
+  }
+
+  /** Implements the interface that is the type of a field. */
+  static Object proxyFor(Field field, InvocationHandler handler) {
+    Class<?> type = field.getType();
+    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
   }
 
   static Object call(Method method, @Nullable Object target, Object... arguments) {

@@ -33,6 +33,12 @@ final class RollbackThreads {
     this.storeLock = storeLock;
   }
 
+  /** Returns whether the current thread is restoring a row, or running the triggers of that row. */
+  static boolean isRestoringRow() {
+    return StackWalker.getInstance()
+        .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(ROLLBACK_CLASS)));
+  }
+
   /** Starts to observe a map if it is an undo log. */
   void observe(Map<?, ?> map) {
     if (h2.isUndoLog(map)) {

@@ -1,6 +1,10 @@
 package dev.lockstep.durable.jdbc.internal.h2;
 
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,16 +14,22 @@ import org.jspecify.annotations.Nullable;
  * <p>The guard replaces the map in which the database keeps its settings. {@code SET WRITE_DELAY}
  * looks up its entry there right after it has changed the delay, so the guard can revert the change
  * before the statement returns. H2 runs the same statement for a setting in a URL.
+ *
+ * <p>H2 delays writing a commit that another session makes between the change and its reversal.
+ * During that time, the guard therefore adds a checkpoint before and after each statement.
  */
 @SuppressWarnings("serial")
 final class WriteDelayGuard extends ConcurrentHashMap<String, Object> {
   private final H2Internals h2;
   private final Object database;
+  private final Object store;
+  private volatile boolean isReverting;
 
   private WriteDelayGuard(H2Internals h2, Object database) {
     super(h2.settings(database));
     this.h2 = h2;
     this.database = database;
+    this.store = h2.store(database);
   }
 
   /** Turns off the write delay and installs a guard, unless the database already has one. */
@@ -31,19 +41,59 @@ final class WriteDelayGuard extends ConcurrentHashMap<String, Object> {
     synchronized (database) {
       if (!H2Internals.isReplacement(h2.settings(database))) {
         h2.disableWriteDelay(database);
-        h2.replaceSettings(database, new WriteDelayGuard(h2, database));
+        WriteDelayGuard guard = new WriteDelayGuard(h2, database);
+        h2.statementHook().install(database, guard::writeDelayedCommits);
+        h2.replaceSettings(database, guard);
       }
     }
   }
 
   @Override
   public @Nullable Object get(Object name) {
-    if (name.equals("WRITE_DELAY")) {
-      DeferredInterrupt interrupt = DeferredInterrupt.begin();
-      try (interrupt) {
-        h2.disableWriteDelay(database);
+    if (name.equals("WRITE_DELAY") && h2.writeDelayMillis(store) != 0) {
+      synchronized (database) {
+        revert();
       }
     }
     return super.get(name);
+  }
+
+  /** The caller must hold the monitor of the database, so that reversals do not overlap. */
+  private void revert() {
+    isReverting = true;
+    // H2's field for the delay is not volatile. A thread that sees a delay of 0 must also see the
+    // flag.
+    VarHandle.releaseFence();
+    DeferredInterrupt interrupt = DeferredInterrupt.begin();
+    try (interrupt) {
+      h2.disableWriteDelay(database);
+    }
+    // After a failure the flag stays set, because the delayed commits are still unwritten.
+    isReverting = false;
+  }
+
+  private void writeDelayedCommits() {
+    boolean hasDelay = h2.writeDelayMillis(store) > 0;
+    VarHandle.acquireFence();
+    if (!hasDelay && !isReverting) {
+      return;
+    }
+    if (RollbackThreads.isRestoringRow()) {
+      // A trigger runs this statement, and another thread could wait forever for its undo log.
+      h2.checkpoint(database);
+    } else {
+      checkpointOnNewThread();
+    }
+  }
+
+  /** Keeps an interrupt of a statement, which may be only a query, from closing the file. */
+  private void checkpointOnNewThread() {
+    Executor newThread = task -> Thread.ofPlatform().name("H2 checkpoint").daemon().start(task);
+    try {
+      CompletableFuture.runAsync(() -> h2.checkpoint(database), newThread).join();
+    } catch (CompletionException e) {
+      // H2 handles its own exceptions by their types.
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
   }
 }
