@@ -92,7 +92,8 @@ final class H2Setup {
           "a crash of the H2 server may leave part of a transaction in its file. "
               + ProtectionAlias.ADVICE);
     }
-    // The alias is preferred, because CHECKPOINT does not wait for H2's background writes.
+    // The alias is preferred, because CHECKPOINT does not wait for H2's background writes,
+    // and may skip the write in H2 2.1.
     String call = ProtectionAlias.findCheckpointCall(statement);
     checkpointSql = call == null && isAdmin ? "CHECKPOINT" : call;
     boolean isProtectedLocally =

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -38,12 +39,22 @@ final class BackgroundWrites {
   }
 
   /** Waits for the writes that have begun. */
-  void await(Object store) {
+  void await(Object store, Lock storeLock) {
     Object owner = fileOwnsExecutors ? call(getFileStore, store) : store;
-    for (Field field : executors) {
-      if (owner != null && read(field, owner) instanceof ExecutorService executor) {
-        awaitTasks(executor);
+    if (owner == null || executors.stream().allMatch(field -> read(field, owner) == null)) {
+      return;
+    }
+    // H2 submits its writes under this lock. If two threads submit the first tasks of an executor
+    // while it shuts down, one task can stay in the queue forever.
+    storeLock.lock();
+    try {
+      for (Field field : executors) {
+        if (read(field, owner) instanceof ExecutorService executor) {
+          awaitTasks(executor);
+        }
       }
+    } finally {
+      storeLock.unlock();
     }
   }
 

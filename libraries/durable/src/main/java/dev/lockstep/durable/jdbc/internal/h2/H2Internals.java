@@ -37,6 +37,8 @@ final class H2Internals {
   private final Field settings;
   private final Method setWriteDelay;
   private final Method getStore;
+  private final Method flushStore;
+  private final boolean flushMaySkipWrite;
   private final Method writeStore;
   private final Method isReadOnly;
   private final Method checkOpen;
@@ -76,6 +78,9 @@ final class H2Internals {
     settings = classes.field("engine.Database", "settings");
     setWriteDelay = classes.method("engine.Database", "setWriteDelay", int.class);
     getStore = classes.method("engine.Database", "getStore");
+    flushStore = classes.method("mvstore.db.Store", "flush");
+    // In version 2.1, a flush compacts the file, and writes only if there was nothing to compact.
+    flushMaySkipWrite = classes.minorVersion() < 2;
     getMvStore = classes.method("mvstore.db.Store", "getMvStore");
     getTransactionStore = classes.method("mvstore.db.Store", "getTransactionStore");
 
@@ -167,8 +172,7 @@ final class H2Internals {
   }
 
   /**
-   * Writes all unsaved changes to the file. The SQL statement needs admin rights, and in H2 2.1 it
-   * skips the write if it finds something to compact.
+   * Writes all unsaved changes to the file. Unlike the SQL statement, this needs no admin rights.
    */
   void checkpoint(Object database) {
     Object store = store(database);
@@ -177,8 +181,11 @@ final class H2Internals {
     }
     DeferredInterrupt interrupt = DeferredInterrupt.begin();
     try (interrupt) {
-      run(writeStore, store);
-      backgroundWrites.await(store);
+      run(flushStore, call(getStore, database));
+      if (flushMaySkipWrite) {
+        run(writeStore, store);
+      }
+      backgroundWrites.await(store, storeLock(store));
       // A store that was closed after a failed write ignores further writes.
       run(checkOpen, store);
     }

@@ -61,8 +61,7 @@ final class WriteDelayGuard extends ConcurrentHashMap<String, Object> {
   /** The caller must hold the monitor of the database, so that reversals do not overlap. */
   private void revert() {
     isReverting = true;
-    // H2's field for the delay is not volatile. A thread that sees a delay of 0 must also see the
-    // flag.
+    // H2's field is not volatile, but a thread that sees a delay of 0 must also see the flag.
     VarHandle.releaseFence();
     DeferredInterrupt interrupt = DeferredInterrupt.begin();
     try (interrupt) {
@@ -86,7 +85,7 @@ final class WriteDelayGuard extends ConcurrentHashMap<String, Object> {
     }
   }
 
-  /** Keeps an interrupt of a statement, which may be only a query, from closing the file. */
+  /** Writes on another thread, because H2 closes the file if a writing thread is interrupted. */
   private void checkpointOnNewThread() {
     Executor newThread = task -> Thread.ofPlatform().name("H2 checkpoint").daemon().start(task);
     try {
