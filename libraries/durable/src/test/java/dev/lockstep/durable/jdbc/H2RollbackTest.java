@@ -4,6 +4,7 @@ import static dev.lockstep.durable.jdbc.DurableFixture.execute;
 import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static dev.lockstep.durable.jdbc.EmbeddedH2.session;
 import static dev.lockstep.durable.jdbc.EmbeddedH2.store;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -147,6 +148,26 @@ class H2RollbackTest {
     // Unlike an update, this writes only one undo record, so the rollback begins with the trigger.
     execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
     planDepositAndCrash("bank");
+
+    startRollbackWithLockedUndoLog().get();
+
+    assertOnlyDepositRemains();
+    assertRecoveryKeepsDeposit();
+  }
+
+  @Test
+  void a_trigger_can_commit_with_a_locked_undo_log_before_a_write_delay_is_reverted()
+      throws Exception {
+    execute(slow, "SELECT * FROM account WHERE id = 2 FOR UPDATE");
+    planDepositAndCrash("bank");
+    JdbcProxies.Callback deposit = requireNonNull(AFTER_RESTORE.get(2));
+    AFTER_RESTORE.put(
+        2,
+        () -> {
+          // This is the first half of another session's SET WRITE_DELAY.
+          store(other).setAutoCommitDelay(1_000_000);
+          deposit.run();
+        });
 
     startRollbackWithLockedUndoLog().get();
 

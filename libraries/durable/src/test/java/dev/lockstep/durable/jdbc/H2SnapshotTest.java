@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.h2.engine.SessionLocal;
 import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVMap;
@@ -284,11 +285,12 @@ class H2SnapshotTest {
 
   @Test
   void a_call_waits_for_a_write_that_h2_runs_in_the_background() throws Exception {
+    // In a protected file, each statement would wait too.
+    DataSource unprotected =
+        JdbcProxies.source(() -> EmbeddedH2.withUnknownVersion(connect("bank")));
     try (Connection connection = connect("bank");
-        Durable durable =
-            Durable.on(JdbcProxies.source(() -> connect("bank"))).concurrency(0).start()) {
+        Durable durable = Durable.on(unprotected).concurrency(0).start()) {
       MVStore store = store(connection);
-      // This prolongs the moment before the protection reverts a client's write delay.
       store.setAutoCommitDelay(1_000_000);
       Field executor = FileStore.class.getDeclaredField("bufferSaveExecutor");
       executor.setAccessible(true);

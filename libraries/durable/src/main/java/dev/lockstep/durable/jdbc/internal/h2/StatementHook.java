@@ -21,11 +21,13 @@ final class StatementHook {
   private final int commandModule;
   private final Method getTrace;
   private final Field traceWriter;
+  private final Method isEnabled;
 
   StatementHook(H2Reflection classes) throws ReflectiveOperationException {
     commandModule = classes.field("message.Trace", "COMMAND").getInt(null);
     getTrace = classes.method("engine.Database", "getTrace", int.class);
     traceWriter = classes.field("message.Trace", "traceWriter");
+    isEnabled = classes.method("message.TraceWriter", "isEnabled", int.class);
   }
 
   void install(Object database, Runnable action) {
@@ -33,8 +35,9 @@ final class StatementHook {
     Object original = read(traceWriter, trace);
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          if (method.getName().equals("isEnabled")) {
+          if (method.equals(isEnabled)) {
             action.run();
+            return call(isEnabled, original, arguments);
           }
           // The interface of the logger is not public.
           method.setAccessible(true);
