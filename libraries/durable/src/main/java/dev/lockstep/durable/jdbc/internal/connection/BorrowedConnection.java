@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc.internal.connection;
 
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import dev.lockstep.durable.jdbc.internal.h2.H2File;
+import dev.lockstep.durable.jdbc.internal.h2.ReconnectDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -82,6 +83,7 @@ public final class BorrowedConnection implements AutoCloseable {
   private int isolation = UNCHANGED;
 
   private boolean isInTransaction;
+  private @Nullable ReconnectDetector reconnectDetector;
 
   /**
    * Wraps a connection, without changing it yet.
@@ -116,6 +118,10 @@ public final class BorrowedConnection implements AutoCloseable {
     } catch (SQLFeatureNotSupportedException e) {
       // Without a network timeout, the connection is aborted when it is stuck.
     }
+    if (writesH2File()) {
+      // This comes before the protection, because a client that reconnects may take over the file.
+      reconnectDetector = ReconnectDetector.start(connection);
+    }
     H2File file = setup.file();
     if (file != null) {
       file.protect(connection);
@@ -130,6 +136,7 @@ public final class BorrowedConnection implements AutoCloseable {
       connection.setAutoCommit(true);
       wasManual = true;
     }
+    H2Setup.keepWriteDelayDisabled(setup, connection);
   }
 
   public Connection connection() {
@@ -162,11 +169,14 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   public void commit() throws SQLException {
     // H2 closes a file of any kind if the writing thread is interrupted while it waits.
-    boolean writesFile = setup.checkpointSql() != null || setup.file() != null;
-    DeferredInterrupt interrupt = DeferredInterrupt.beginIf(writesFile);
+    DeferredInterrupt interrupt = DeferredInterrupt.beginIf(writesH2File());
     try (interrupt) {
       commitAndWrite();
     }
+  }
+
+  private boolean writesH2File() {
+    return setup.checkpointSql() != null || setup.file() != null;
   }
 
   private void commitAndWrite() throws SQLException {
@@ -192,6 +202,9 @@ public final class BorrowedConnection implements AutoCloseable {
       file.compactIfDue(connection);
     } else if (checkpointSql != null) {
       execute(checkpointSql);
+    }
+    if (reconnectDetector != null) {
+      reconnectDetector.requireSameSession();
     }
   }
 

@@ -32,6 +32,8 @@ final class H2Setup {
   private static final Pattern LOOPBACK = Pattern.compile("//(localhost|127\\.0\\.0\\.1)[:/]");
 
   private static final String ADMIN_REQUIRED = "90040";
+  private static final String CHECKPOINT = "CHECKPOINT";
+  private static final String DISABLE_WRITE_DELAY = "SET WRITE_DELAY 0";
 
   private final Connection connection;
   private final String url;
@@ -95,7 +97,7 @@ final class H2Setup {
     // The alias is preferred, because CHECKPOINT does not wait for H2's background writes,
     // and may skip the write in H2 2.1.
     String call = ProtectionAlias.findCheckpointCall(statement);
-    checkpointSql = call == null && isAdmin ? "CHECKPOINT" : call;
+    checkpointSql = call == null && isAdmin ? CHECKPOINT : call;
     boolean isProtectedLocally =
         embeddedFile != null && embeddedFile.isProtectedLocally(connection);
     if (checkpointSql == null && !isProtectedLocally) {
@@ -108,13 +110,28 @@ final class H2Setup {
   }
 
   /**
-   * Turns off H2's write delay, and returns whether this database user is allowed to do so. Before
-   * version 2.6, H2 forgets the setting whenever it closes the file, which happens when the last
-   * connection is closed.
+   * Turns off the write delay again if commits rely on {@code CHECKPOINT}, which is unreliable with
+   * a delay. Before version 2.6, H2 forgets the setting whenever it closes the file, which happens
+   * when the last connection is closed or the server restarts.
+   *
+   * @param connection a connection in auto-commit mode
    */
+  static void keepWriteDelayDisabled(DatabaseSetup setup, Connection connection)
+      throws SQLException {
+    H2File file = setup.file();
+    if (CHECKPOINT.equals(setup.checkpointSql())
+        && (file == null || !file.isEmbedded(connection))) {
+      // Reading the setting first would be slower, because H2 then visits every chunk of the file.
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(DISABLE_WRITE_DELAY);
+      }
+    }
+  }
+
+  /** Turns off H2's write delay, and returns whether this database user is allowed to do so. */
   private static boolean disableWriteDelay(Statement statement) throws SQLException {
     try {
-      statement.execute("SET WRITE_DELAY 0");
+      statement.execute(DISABLE_WRITE_DELAY);
       return true;
     } catch (SQLException e) {
       if (!ADMIN_REQUIRED.equals(e.getSQLState())) {

@@ -124,7 +124,8 @@ public final class H2File {
     }
   }
 
-  private static Class<?> connectionType(Connection connection) throws SQLException {
+  /** Returns H2's own class of a connection, which a pool may have wrapped. */
+  static Class<?> connectionType(Connection connection) throws SQLException {
     Exception failure = null;
     for (ClassLoader loader :
         Arrays.asList(
@@ -145,7 +146,12 @@ public final class H2File {
 
   /** Returns whether this process currently serves the file and protects it. */
   public boolean isProtectedLocally(Connection connection) throws SQLException {
-    return isProtected && h2.database(connection) != null;
+    return isProtected && isEmbedded(connection);
+  }
+
+  /** Returns whether this process currently serves the file. */
+  public boolean isEmbedded(Connection connection) throws SQLException {
+    return ifEmbedded(connection, "the H2 file cannot be examined", database -> {});
   }
 
   /**
