@@ -201,10 +201,24 @@ public final class BorrowedConnection implements AutoCloseable {
     if (file != null && file.tryCheckpoint(connection)) {
       file.compactIfDue(connection);
     } else if (checkpointSql != null) {
-      execute(checkpointSql);
+      checkpoint(checkpointSql);
     }
     if (reconnectDetector != null) {
       reconnectDetector.requireSameSession();
+    }
+  }
+
+  private void checkpoint(String sql) throws SQLException {
+    try {
+      execute(sql);
+    } catch (SQLException e) {
+      // After a lock timeout, the caller would repeat the transaction that it has just committed.
+      throw SqlDialect.isRolledBack(e)
+          ? new SQLException(
+              "H2 may not have written the commit: " + e.getMessage(),
+              SqlDialect.OUTCOME_UNKNOWN,
+              e)
+          : e;
     }
   }
 

@@ -31,13 +31,23 @@ final class H2Setup {
    */
   private static final Pattern LOOPBACK = Pattern.compile("//(localhost|127\\.0\\.0\\.1)[:/]");
 
+  private static final Pattern OLD_VERSION = Pattern.compile("(1|2\\.[01])\\.");
+
   private static final String ADMIN_REQUIRED = "90040";
   private static final String CHECKPOINT = "CHECKPOINT";
   private static final String DISABLE_WRITE_DELAY = "SET WRITE_DELAY 0";
 
+  /**
+   * Before version 2.2, a checkpoint skips the write if it compacts the file. The commit of a row
+   * lock always writes, provided that there is no write delay.
+   */
+  private static final String OLD_CHECKPOINT =
+      CHECKPOINT + "; SELECT 1 FROM durable_schema FOR UPDATE; COMMIT";
+
   private final Connection connection;
   private final String url;
   private final boolean isRemote;
+  private final SqlDialect dialect;
   private final List<String> warnings = new ArrayList<>();
   private @Nullable String checkpointSql;
   private @Nullable H2File embeddedFile;
@@ -46,6 +56,9 @@ final class H2Setup {
     this.connection = connection;
     url = String.valueOf(connection.getMetaData().getURL());
     isRemote = url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:");
+    // A server's version can differ from that of the driver.
+    String version = String.valueOf(queryString(connection, "SELECT H2VERSION()"));
+    dialect = OLD_VERSION.matcher(version).lookingAt() ? SqlDialect.OLD_H2 : SqlDialect.H2;
   }
 
   static DatabaseSetup examine(Connection connection) throws SQLException {
@@ -74,7 +87,7 @@ final class H2Setup {
       }
     }
     return new DatabaseSetup(
-        SqlDialect.H2,
+        dialect,
         null,
         null,
         false,
@@ -94,10 +107,9 @@ final class H2Setup {
           "a crash of the H2 server may leave part of a transaction in its file. "
               + ProtectionAlias.ADVICE);
     }
-    // The alias is preferred, because CHECKPOINT does not wait for H2's background writes,
-    // and may skip the write in H2 2.1.
+    // The alias is preferred, because CHECKPOINT does not wait for H2's background writes.
     String call = ProtectionAlias.findCheckpointCall(statement);
-    checkpointSql = call == null && isAdmin ? CHECKPOINT : call;
+    checkpointSql = call == null && isAdmin ? builtInCheckpoint(dialect) : call;
     boolean isProtectedLocally =
         embeddedFile != null && embeddedFile.isProtectedLocally(connection);
     if (checkpointSql == null && !isProtectedLocally) {
@@ -107,6 +119,10 @@ final class H2Setup {
               + " yet. Connect as an admin, or protect the file as follows. "
               + ProtectionAlias.ADVICE);
     }
+  }
+
+  private static String builtInCheckpoint(SqlDialect dialect) {
+    return dialect == SqlDialect.OLD_H2 ? OLD_CHECKPOINT : CHECKPOINT;
   }
 
   /**
@@ -119,7 +135,7 @@ final class H2Setup {
   static void keepWriteDelayDisabled(DatabaseSetup setup, Connection connection)
       throws SQLException {
     H2File file = setup.file();
-    if (CHECKPOINT.equals(setup.checkpointSql())
+    if (builtInCheckpoint(setup.dialect()).equals(setup.checkpointSql())
         && (file == null || !file.isEmbedded(connection))) {
       // Reading the setting first would be slower, because H2 then visits every chunk of the file.
       try (Statement statement = connection.createStatement()) {

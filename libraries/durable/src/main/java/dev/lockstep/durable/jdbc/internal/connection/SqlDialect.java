@@ -17,6 +17,9 @@ public enum SqlDialect {
    */
   H2("CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)", "", ""),
 
+  /** H2 before version 2.2, which has no {@code SKIP LOCKED}. */
+  OLD_H2(H2.now, "", ""),
+
   /**
    * PostgreSQL. The session of a process that stalls within a transaction is ended after a timeout,
    * so that other processes can change the execution.
@@ -51,6 +54,9 @@ public enum SqlDialect {
    */
   private static final String ABORTED = "25P02";
 
+  /** The SQL state for a transaction that may or may not have been committed. */
+  static final String OUTCOME_UNKNOWN = "40003";
+
   private static final String READ_ONLY = "25006";
 
   /** PostgreSQL's SQL states for a prepared statement that is missing or already exists. */
@@ -79,7 +85,7 @@ public enum SqlDialect {
     this.beforeRead = beforeRead;
   }
 
-  /** Returns the dialect of a connection's database. */
+  /** Returns the dialect of a connection's database, without regard to its version. */
   public static SqlDialect of(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
     return product.toLowerCase(Locale.ROOT).contains("postgres") ? POSTGRESQL : H2;
@@ -129,11 +135,16 @@ public enum SqlDialect {
         : List.of();
   }
 
-  /** Returns the clause that makes a query lock its rows and skip those that are already locked. */
-  public String skipLockedClause() {
+  /** Returns the option that makes a locking query skip locked rows, if the database has one. */
+  public String skipLockedOption() {
+    return this == OLD_H2 ? "" : " SKIP LOCKED";
+  }
+
+  /** Returns the clause that makes a query lock its rows for an update that keeps their keys. */
+  public String nonKeyLockClause() {
     // Inserting a step locks the key of its execution. In PostgreSQL, that lock does not conflict
     // with this one.
-    return this == POSTGRESQL ? " FOR NO KEY UPDATE SKIP LOCKED" : " FOR UPDATE SKIP LOCKED";
+    return this == POSTGRESQL ? " FOR NO KEY UPDATE" : " FOR UPDATE";
   }
 
   /**
@@ -192,7 +203,7 @@ public enum SqlDialect {
     String state = e.getSQLState();
     return state != null
         && (ROLLED_BACK.contains(state)
-            || (state.startsWith("40") && !state.equals("40003"))
+            || (state.startsWith("40") && !state.equals(OUTCOME_UNKNOWN))
             || isCausedByProxy(e));
   }
 
@@ -217,7 +228,7 @@ public enum SqlDialect {
   private static boolean isConnectionFailure(SQLException e) {
     String state = e.getSQLState();
     return state == null
-        || state.equals("40003")
+        || state.equals(OUTCOME_UNKNOWN)
         || state.startsWith("08")
         || state.startsWith("57P")
         || state.startsWith("900");

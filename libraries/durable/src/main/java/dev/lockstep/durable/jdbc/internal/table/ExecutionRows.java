@@ -59,11 +59,12 @@ public record ExecutionRows(TableAccess tables) {
   /**
    * Locks an execution, and returns it without its journal.
    *
-   * @param waits whether to wait for the lock. If false, a locked execution is treated as missing
+   * @param waits whether to wait for the lock. If false, a locked execution is treated as missing,
+   *     except in {@link SqlDialect#OLD_H2}
    * @param hasInput whether to load the input. If false, the input is empty
    */
   public Head lock(String id, boolean waits, boolean hasInput) throws SQLException {
-    String lock = waits ? " FOR UPDATE" : " FOR UPDATE SKIP LOCKED";
+    String lock = " FOR UPDATE" + (waits ? "" : tables.dialect().skipLockedOption());
     tables.borrowed().setExecution(id);
     String columns =
         (hasInput ? COLUMNS : COLUMNS_WITHOUT_INPUT)
@@ -279,7 +280,8 @@ public record ExecutionRows(TableAccess tables) {
                 + TableAccess.placeholders(ids.size())
                 + ") AND worker = ? AND task_state = 'ACQUIRED' AND deadline > "
                 + tables.now()
-                + tables.dialect().skipLockedClause(),
+                + tables.dialect().nonKeyLockClause()
+                + tables.dialect().skipLockedOption(),
             arguments.toArray());
     if (!held.isEmpty()) {
       String until = "(" + tables.now() + " + " + lease + ")";
