@@ -127,10 +127,10 @@ public final class LemmaSearch {
       for (List<Range> ranges : multisets(vocabulary.ranges(), slots)) {
         EvaluationException.throwIfInterrupted();
         Template template = templates.computeIfAbsent(ranges, key -> new Template(key, vocabulary));
-        List<long[]> rows = template.rowsOfAll(core);
+        List<long[][]> rows = template.rowsOfAll(core);
         BitSet.valueOf(template.simpleLiterals()).stream()
             .mapToObj(literal -> new int[] {literal})
-            .filter(literals -> !anyHasAll(rows, literals))
+            .filter(literals -> !template.anyHasAll(rows, literals))
             .map(template::lemma)
             .filter(formula -> !rejected.contains(formula))
             .map(spec::compile)
@@ -184,14 +184,15 @@ public final class LemmaSearch {
       BitSet variables,
       int size,
       List<Candidate> candidates) {
-    List<long[]> rows = template.rowsOfAll(core);
+    List<long[]> rows = template.rowsOfAll(core).stream().map(template::pack).toList();
     long[] mask = template.literalsOver(variables);
     long[] simple = template.simpleLiterals();
     Set<BitSet> tried = new HashSet<>();
     Set<BitSet> distinct = new HashSet<>();
-    List<List<long[]>> otherRows = new ArrayList<>();
+    List<List<long[][]>> otherRows = new ArrayList<>();
     int fruitful = 0;
-    for (long[] row : template.rows(target, true)) {
+    for (long[][] targetRow : template.rows(target, true)) {
+      long[] row = template.pack(targetRow);
       Arrays.setAll(row, i -> row[i] & mask[i]);
       if (fruitful >= MAX_TARGET_ROWS || !tried.add(BitSet.valueOf(row))) {
         continue;
@@ -204,7 +205,8 @@ public final class LemmaSearch {
           if (otherRows.isEmpty()) {
             others.forEach(other -> otherRows.add(template.rows(other, false)));
           }
-          long excluded = otherRows.stream().filter(some -> anyHasAll(some, literals)).count();
+          long excluded =
+              otherRows.stream().filter(some -> template.anyHasAll(some, literals)).count();
           double generality = (1.0 + excluded) / (1 + others.size());
           double rank = template.cost(literals) - GENERALITY_BONUS * generality;
           candidates.add(new Candidate(template, set, rows.size(), rank));
@@ -213,28 +215,16 @@ public final class LemmaSearch {
     }
   }
 
-  private static boolean anyHasAll(List<long[]> rows, int[] literals) {
-    for (long[] row : rows) {
-      int held = 0;
-      while (held < literals.length && HittingSets.has(row, literals[held])) {
-        held++;
-      }
-      if (held == literals.length) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private Optional<Found> firstTrue(List<Candidate> candidates, State target) {
     for (Candidate candidate : candidates) {
       EvaluationException.throwIfInterrupted();
-      List<long[]> rows = candidate.template().rowsOfAll(core);
+      Template template = candidate.template();
+      List<long[][]> rows = template.rowsOfAll(core);
       int[] literals = candidate.literals().stream().toArray();
-      if (anyHasAll(rows.subList(candidate.knownRows(), rows.size()), literals)) {
+      if (template.anyHasAll(rows.subList(candidate.knownRows(), rows.size()), literals)) {
         continue;
       }
-      Formula formula = candidate.template().lemma(literals);
+      Formula formula = template.lemma(literals);
       if (!rejected.contains(formula)) {
         Expression lemma = spec.compile(formula);
         Optional<State> refutation = refutation(lemma);

@@ -18,6 +18,10 @@ import java.util.stream.IntStream;
  * is the bit set of the literals that hold in one state, for one value of each bound name. If no
  * row of a reachable state contains all of some literals, the negation of their conjunction is a
  * lemma.
+ *
+ * <p>A search can have millions of rows with thousands of literals each. A row therefore only
+ * refers to the bits of its parts, which an {@link Observation} shares among many rows and
+ * templates.
  */
 final class Template {
 
@@ -37,14 +41,19 @@ final class Template {
    */
   private static final int COUNTING_COST = 15;
 
-  /** The literals of a group, applied to some of the slots, from bit {@code offset} of a row on. */
-  private record Part(AtomGroup group, List<Integer> slots, int offset) {}
+  /**
+   * The literals of a group, applied to some of the slots.
+   *
+   * @param index the position of this part in a row
+   * @param offset the number of its first literal
+   */
+  private record Part(AtomGroup group, List<Integer> slots, int index, int offset) {}
 
   private final List<Range> ranges;
   private final List<Part> parts = new ArrayList<>();
   private final List<Part> partOfLiteral = new ArrayList<>();
   private final int words;
-  private final List<long[]> rows = new ArrayList<>();
+  private final List<long[][]> rows = new ArrayList<>();
   private final Set<Long> known = new HashSet<>();
   private int absorbed;
 
@@ -55,7 +64,7 @@ final class Template {
       if (slots.size() <= Vocabulary.MAX_ATOM_SLOTS) {
         AtomGroup group = vocabulary.group(slots.stream().map(ranges::get).toList());
         if (group.literals() > 0) {
-          parts.add(new Part(group, slots, partOfLiteral.size()));
+          parts.add(new Part(group, slots, parts.size(), partOfLiteral.size()));
           partOfLiteral.addAll(Collections.nCopies(group.literals(), parts.getLast()));
         }
       }
@@ -64,14 +73,10 @@ final class Template {
   }
 
   /** Returns the distinct rows of a list of states that only ever grows. */
-  List<long[]> rowsOfAll(List<Observation> states) {
+  List<long[][]> rowsOfAll(List<Observation> states) {
     for (; absorbed < states.size(); absorbed++) {
-      for (long[] row : rows(states.get(absorbed), false)) {
-        long hash = 0;
-        for (long word : row) {
-          hash = Value.mix(hash + word + 1);
-        }
-        if (known.add(hash)) {
+      for (long[][] row : rows(states.get(absorbed), false)) {
+        if (known.add(hash(row))) {
           rows.add(row);
         }
       }
@@ -79,8 +84,18 @@ final class Template {
     return rows;
   }
 
+  private static long hash(long[][] row) {
+    long hash = 0;
+    for (long[] part : row) {
+      for (long word : part) {
+        hash = Value.mix(hash + word + 1);
+      }
+    }
+    return hash;
+  }
+
   /** Returns the rows of a state. If {@code sorted}, it omits those that only permute the slots. */
-  List<long[]> rows(Observation state, boolean sorted) {
+  List<long[][]> rows(Observation state, boolean sorted) {
     int count = Math.min(state.bindings(ranges), MAX_BINDINGS);
     if (count == 0) {
       return List.of();
@@ -88,7 +103,7 @@ final class Template {
     int[] sizes = ranges.stream().mapToInt(range -> state.elements(range).size()).toArray();
     long[][][] bits =
         parts.stream().map(one -> state.literals(one.group())).toArray(long[][][]::new);
-    List<long[]> found = new ArrayList<>();
+    List<long[][]> found = new ArrayList<>();
     int[] chosen = new int[sizes.length];
     for (int number = 0; number < count; number++) {
       boolean ascends = true;
@@ -106,8 +121,8 @@ final class Template {
     return found;
   }
 
-  private long[] row(long[][][] bits, int[] sizes, int[] chosen) {
-    long[] row = new long[words];
+  private long[][] row(long[][][] bits, int[] sizes, int[] chosen) {
+    long[][] row = new long[bits.length][];
     for (int i = 0; i < bits.length; i++) {
       Part part = parts.get(i);
       int number = 0;
@@ -115,16 +130,46 @@ final class Template {
         int slot = part.slots().get(k);
         number = number * sizes[slot] + chosen[slot];
       }
-      int word = part.offset() / Long.SIZE;
-      int shift = part.offset() % Long.SIZE;
-      for (long some : bits[i][number]) {
-        row[word++] |= some << shift;
-        if (shift > 0 && word < words) {
-          row[word] |= some >>> -shift;
-        }
-      }
+      row[i] = bits[i][number];
     }
     return row;
+  }
+
+  /** Returns a new array with one bit for each literal that a row contains. */
+  long[] pack(long[][] row) {
+    long[] packed = new long[words];
+    for (Part part : parts) {
+      int word = part.offset() / Long.SIZE;
+      int shift = part.offset() % Long.SIZE;
+      long carry = packed[word];
+      for (long bits : row[part.index()]) {
+        packed[word++] = carry | (bits << shift);
+        carry = shift == 0 ? 0 : bits >>> -shift;
+      }
+      if (carry != 0) {
+        packed[word] = carry;
+      }
+    }
+    return packed;
+  }
+
+  /** Returns whether one of these rows contains all of these literals. */
+  boolean anyHasAll(List<long[][]> someRows, int[] literals) {
+    for (long[][] row : someRows) {
+      int held = 0;
+      while (held < literals.length && has(row, literals[held])) {
+        held++;
+      }
+      if (held == literals.length) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean has(long[][] row, int literal) {
+    Part part = partOfLiteral.get(literal);
+    return HittingSets.has(row[part.index()], literal - part.offset());
   }
 
   /** Returns a bit for each literal that reads no variables other than these. */
