@@ -3,6 +3,7 @@ package dev.lockstep.prover.internal.infer;
 import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
@@ -13,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Checks the goal in the model that the user's configuration describes. The model checker finds
@@ -21,6 +23,9 @@ import java.util.Optional;
  *
  * <p>The model may be infinite, so short checks alternate with the search for lemmas. A check on
  * another thread could take the memory that this search needs.
+ *
+ * <p>A check that cannot complete its breadth-first search goes on with random behaviours for the
+ * same time, because these get much deeper.
  *
  * <p>The caller must confirm a violating run, because the configuration may replace definitions of
  * the spec.
@@ -40,6 +45,8 @@ final class ConfiguredModel {
   /** An attempt at a proof may fail at once, and the user should not wait long for that answer. */
   private static final long MAX_STATES_AFTER_FAILURE = 2_000_000;
 
+  private static final int SIMULATION_DEPTH = 100;
+
   private static final ModelChecker.Options OPTIONS =
       ModelChecker.Options.deterministic().withFingerprintBytes(1 << 25);
 
@@ -48,11 +55,17 @@ final class ConfiguredModel {
   private final ProofRun.Listener listener;
   private final Deque<ScheduledCheck> scheduled;
   private boolean isDueAfterFailure;
+  private long nextSeed;
 
   ConfiguredModel(
-      SpecSource spec, InferenceGoal goal, SearchLimits limits, ProofRun.Listener listener) {
+      SpecSource spec,
+      InferenceGoal goal,
+      SearchLimits limits,
+      long seed,
+      ProofRun.Listener listener) {
     this.spec = spec;
     this.goal = goal;
+    this.nextSeed = seed;
     this.listener = listener;
     this.scheduled = new ArrayDeque<>(limits.checksModel() ? SCHEDULE : List.of());
     this.isDueAfterFailure = limits.checksModel();
@@ -78,17 +91,27 @@ final class ConfiguredModel {
 
   private List<Map<String, TlaValue>> check(ModelChecker.Options options, Duration budget)
       throws InterruptedException {
-    Optional<ModelChecker.Result> result = search(options.withBudget(budget));
-    if (result.isPresent() && result.get().verdict() == Verdict.INCONCLUSIVE) {
-      boolean hasManyStates = result.get().generated() >= MAX_STATES_AFTER_FAILURE;
-      // Once the longest budget has run out, another check would get no further.
-      if (hasManyStates || budget.compareTo(MAX_BUDGET) < 0) {
-        isDueAfterFailure &= !hasManyStates;
-        return List.of();
-      }
+    Optional<ModelChecker.Result> result = search(options.withBudget(budget), Search.PLAIN);
+    if (result.isEmpty() || result.get().verdict() != Verdict.INCONCLUSIVE) {
+      cancelFurtherChecks();
+      return violatingRun(result);
     }
+    List<Map<String, TlaValue>> run = violatingRun(simulate(result.get().elapsed()));
+    boolean hasManyStates = result.get().generated() >= MAX_STATES_AFTER_FAILURE;
+    isDueAfterFailure &= !hasManyStates;
+    // Once the longest budget has run out, another check would get no further.
+    if (!run.isEmpty() || (!hasManyStates && budget.equals(MAX_BUDGET))) {
+      cancelFurtherChecks();
+    }
+    return run;
+  }
+
+  private void cancelFurtherChecks() {
     scheduled.clear();
     isDueAfterFailure = false;
+  }
+
+  private static List<Map<String, TlaValue>> violatingRun(Optional<ModelChecker.Result> result) {
     return result.stream()
         .filter(one -> one.verdict() != Verdict.INCONCLUSIVE)
         .flatMap(one -> one.trace().stream())
@@ -96,7 +119,14 @@ final class ConfiguredModel {
         .toList();
   }
 
-  private Optional<ModelChecker.Result> search(ModelChecker.Options limits)
+  private Optional<ModelChecker.Result> simulate(Duration budget) throws InterruptedException {
+    Search.Simulation endless =
+        new Search.Simulation(
+            nextSeed++, SIMULATION_DEPTH, OptionalLong.empty(), /* coverage= */ false);
+    return search(OPTIONS.withBudget(budget), new Search.Swarm(endless));
+  }
+
+  private Optional<ModelChecker.Result> search(ModelChecker.Options limits, Search kind)
       throws InterruptedException {
     try {
       Configuration config =
@@ -108,7 +138,7 @@ final class ConfiguredModel {
       SpecSource model =
           new SpecSource(spec.module(), spec.directories(), spec.configName(), config.text());
       listener.onProgress("checking the configured model", 0, 0);
-      return Optional.of(ModelChecker.check(model, limits));
+      return Optional.of(ModelChecker.search(model, limits, kind).result());
     } catch (SpecException cannotBeChecked) {
       // A proof needs neither values for all constants nor a spec that TLC can evaluate.
       return Optional.empty();

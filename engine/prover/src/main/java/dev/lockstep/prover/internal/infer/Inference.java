@@ -121,7 +121,7 @@ final class Inference {
             .map(claim -> Property.goal(claim, spec))
             .toList();
     this.reachable = new ReachableStates(spec, random);
-    this.model = new ConfiguredModel(source.spec(), goal, limits, listener);
+    this.model = new ConfiguredModel(source.spec(), goal, limits, solving.seed(), listener);
   }
 
   /** Returns the catalog's proof of a protocol, if there is one. Only its assumptions are used. */

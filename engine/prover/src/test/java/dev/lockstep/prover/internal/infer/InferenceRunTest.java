@@ -230,6 +230,24 @@ final class InferenceRunTest {
   }
 
   @Test
+  @Tag("ci")
+  void a_violation_that_is_too_deep_for_breadth_first_search_is_found_by_simulation()
+      throws Exception {
+    String coinTosses =
+        """
+        VARIABLES count, tosses
+        Init == count = 0 /\\ tosses = <<>>
+        Next == count' = count + 1 /\\ \\E side \\in BOOLEAN : tosses' = Append(tosses, side)
+        Safe == count < 60
+        """;
+
+    InferenceResult result = inferWithConfig(coinTosses, "INIT Init NEXT Next");
+
+    assertThat(result.verdict()).as("seed %d: %s", SEED, result).isEqualTo(Verdict.VIOLATED);
+    assertThat(result.violation().orElseThrow().states()).hasSize(1 + 60);
+  }
+
+  @Test
   void the_models_that_the_prover_evaluates_write_no_files() throws Exception {
     Path output = Files.writeString(folder.resolve("output.json"), "[150]");
     String writers =
@@ -261,7 +279,7 @@ final class InferenceRunTest {
             List.of("Safe"));
 
     ConfiguredModel model =
-        new ConfiguredModel(spec, goal, SearchLimits.FULL, (activity, done, all) -> {});
+        new ConfiguredModel(spec, goal, SearchLimits.FULL, SEED, (activity, done, all) -> {});
 
     assertThat(model.checkIfDue(Duration.ofSeconds(1))).isEmpty();
     // A slow machine may need the longest of the three checks. After a result, no check is
