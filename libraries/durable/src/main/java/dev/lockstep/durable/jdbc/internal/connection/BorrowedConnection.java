@@ -1,12 +1,9 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
-import dev.lockstep.durable.jdbc.internal.h2.H2File;
-import dev.lockstep.durable.jdbc.internal.h2.ReconnectDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -83,7 +80,7 @@ public final class BorrowedConnection implements AutoCloseable {
   private int isolation = UNCHANGED;
 
   private boolean isInTransaction;
-  private @Nullable ReconnectDetector reconnectDetector;
+  private @Nullable String h2Session;
 
   /**
    * Wraps a connection, without changing it yet.
@@ -118,13 +115,9 @@ public final class BorrowedConnection implements AutoCloseable {
     } catch (SQLFeatureNotSupportedException e) {
       // Without a network timeout, the connection is aborted when it is stuck.
     }
-    if (writesH2File()) {
-      // This comes before the protection, because a client that reconnects may take over the file.
-      reconnectDetector = ReconnectDetector.start(connection);
-    }
-    H2File file = setup.file();
-    if (file != null) {
-      file.protect(connection);
+    H2Durability h2 = setup.h2Durability();
+    if (h2 != null) {
+      h2Session = h2.prepare(connection);
     }
     PostgresDriver driver = setup.driver();
     if (setup.isProxied() && driver != null) {
@@ -136,7 +129,6 @@ public final class BorrowedConnection implements AutoCloseable {
       connection.setAutoCommit(true);
       wasManual = true;
     }
-    H2Setup.keepWriteDelayDisabled(setup, connection);
   }
 
   public Connection connection() {
@@ -169,14 +161,10 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   public void commit() throws SQLException {
     // H2 closes a file of any kind if the writing thread is interrupted while it waits.
-    DeferredInterrupt interrupt = DeferredInterrupt.beginIf(writesH2File());
+    DeferredInterrupt interrupt = DeferredInterrupt.beginIf(setup.h2Durability() != null);
     try (interrupt) {
       commitAndWrite();
     }
-  }
-
-  private boolean writesH2File() {
-    return setup.checkpointSql() != null || setup.file() != null;
   }
 
   private void commitAndWrite() throws SQLException {
@@ -186,7 +174,7 @@ public final class BorrowedConnection implements AutoCloseable {
         if (setup.isProxied()) {
           // The driver's own COMMIT may be a prepared statement that exists only in another server
           // session.
-          execute("COMMIT");
+          SqlDialect.execute(connection, "COMMIT");
         }
         connection.commit();
       } catch (SQLException e) {
@@ -194,37 +182,9 @@ public final class BorrowedConnection implements AutoCloseable {
       }
       isInTransaction = false;
     }
-    // Usually there is nothing to write. But H2 makes a commit visible before writing it, and
-    // a client or a reopening of the file can change WRITE_DELAY.
-    H2File file = setup.file();
-    String checkpointSql = setup.checkpointSql();
-    if (file != null && file.tryCheckpoint(connection)) {
-      file.compactIfDue(connection);
-    } else if (checkpointSql != null) {
-      checkpoint(checkpointSql);
-    }
-    if (reconnectDetector != null) {
-      reconnectDetector.requireSameSession();
-    }
-  }
-
-  private void checkpoint(String sql) throws SQLException {
-    try {
-      execute(sql);
-    } catch (SQLException e) {
-      // After a lock timeout, the caller would repeat the transaction that it has just committed.
-      throw SqlDialect.isRolledBack(e)
-          ? new SQLException(
-              "H2 may not have written the commit: " + e.getMessage(),
-              SqlDialect.OUTCOME_UNKNOWN,
-              e)
-          : e;
-    }
-  }
-
-  private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
+    H2Durability h2 = setup.h2Durability();
+    if (h2 != null) {
+      h2.write(connection, h2Session);
     }
   }
 
@@ -269,7 +229,8 @@ public final class BorrowedConnection implements AutoCloseable {
       // distinguish that from a dead link. The server gives up after one idle period and three
       // probes.
       int seconds = Math.clamp(limitMillis / 4000, 1, MAX_KEEPALIVE_SECONDS);
-      execute(
+      SqlDialect.execute(
+          connection,
           "SET LOCAL tcp_user_timeout TO DEFAULT; SET LOCAL tcp_keepalives_count = 3;"
               + (" SET LOCAL tcp_keepalives_idle = " + seconds + ";")
               + (" SET LOCAL tcp_keepalives_interval = " + seconds));
@@ -390,7 +351,7 @@ public final class BorrowedConnection implements AutoCloseable {
     markStatementStart(0);
     if (isInTransaction) {
       if (setup.isProxied()) {
-        execute("ROLLBACK");
+        SqlDialect.execute(connection, "ROLLBACK");
       }
       connection.rollback();
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -18,9 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param driver the extensions of PostgreSQL's driver, or null for another driver
  * @param isProxied whether each transaction may get a different server connection
  * @param limitsWrites whether the server can time out a connection that no longer accepts data
- * @param checkpointSql the statement that writes the commits that H2 holds in memory, or null if no
- *     such statement is needed or available
- * @param file the H2 file that this process writes, or null if there is none
+ * @param h2Durability null unless the database is a writable H2 file
  * @param survivesInterrupts whether it is safe to interrupt a thread that is using the database
  * @param warnings the unsafe settings that this process cannot correct
  */
@@ -30,14 +27,13 @@ public record DatabaseSetup(
     @Nullable PostgresDriver driver,
     boolean isProxied,
     boolean limitsWrites,
-    @Nullable String checkpointSql,
-    @Nullable H2File file,
+    @Nullable H2Durability h2Durability,
     boolean survivesInterrupts,
     List<String> warnings) {
 
   /** Returns the setup that is assumed until the database has been examined. */
   public static DatabaseSetup assumed(SqlDialect dialect) {
-    return new DatabaseSetup(dialect, null, null, false, false, null, null, true, List.of());
+    return new DatabaseSetup(dialect, null, null, false, false, null, true, List.of());
   }
 
   /**
@@ -69,8 +65,7 @@ public record DatabaseSetup(
         driver,
         proxied,
         limitsWrites,
-        checkpointSql,
-        file,
+        h2Durability,
         survivesInterrupts,
         newWarnings);
   }
@@ -88,15 +83,7 @@ public record DatabaseSetup(
       // A proxy that shares connections invents the process id that it reports to its clients.
       boolean isProxied = driver != null && driver.backendPid(connection) != row.getInt(1);
       return new DatabaseSetup(
-          SqlDialect.POSTGRESQL,
-          null,
-          driver,
-          isProxied,
-          row.getBoolean(2),
-          null,
-          null,
-          true,
-          List.of());
+          SqlDialect.POSTGRESQL, null, driver, isProxied, row.getBoolean(2), null, true, List.of());
     } finally {
       if (driver != null && !connection.isClosed()) {
         int unused = driver.swapPrepareThreshold(connection, threshold);

@@ -5,13 +5,13 @@ import static dev.lockstep.durable.jdbc.internal.connection.SqlDialect.queryStri
 import dev.lockstep.durable.jdbc.internal.connection.DatabaseSetup.WriteDelayException;
 import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import dev.lockstep.durable.jdbc.internal.h2.ProtectionAlias;
+import dev.lockstep.durable.jdbc.internal.h2.ReconnectDetector;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the {@link DatabaseSetup} of an H2 database, and makes its commits survive a crash.
@@ -35,7 +35,6 @@ final class H2Setup {
 
   private static final String ADMIN_REQUIRED = "90040";
   private static final String CHECKPOINT = "CHECKPOINT";
-  private static final String DISABLE_WRITE_DELAY = "SET WRITE_DELAY 0";
 
   /**
    * Before version 2.2, a checkpoint skips the write if it compacts the file. The commit of a row
@@ -49,8 +48,6 @@ final class H2Setup {
   private final boolean isRemote;
   private final SqlDialect dialect;
   private final List<String> warnings = new ArrayList<>();
-  private @Nullable String checkpointSql;
-  private @Nullable H2File embeddedFile;
 
   private H2Setup(Connection connection) throws SQLException {
     this.connection = connection;
@@ -81,25 +78,20 @@ final class H2Setup {
               + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
               + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
     }
+    H2Durability durability = null;
     if (file != null && !connection.isReadOnly()) {
       try (Statement statement = connection.createStatement()) {
-        prepareWritableFile(statement, /* isOnDisk= */ !survives);
+        durability = prepareWritableFile(statement, /* isOnDisk= */ !survives);
       }
     }
     return new DatabaseSetup(
-        dialect,
-        null,
-        null,
-        false,
-        false,
-        checkpointSql,
-        embeddedFile,
-        survives,
-        List.copyOf(warnings));
+        dialect, null, null, false, false, durability, survives, List.copyOf(warnings));
   }
 
-  private void prepareWritableFile(Statement statement, boolean isOnDisk) throws SQLException {
+  private H2Durability prepareWritableFile(Statement statement, boolean isOnDisk)
+      throws SQLException {
     boolean isAdmin = disableWriteDelay(statement);
+    H2File embeddedFile = null;
     if (!isRemote) {
       embeddedFile = H2File.of(connection, isOnDisk, warnings::add);
     } else if (!ProtectionAlias.wasCalled(statement)) {
@@ -109,7 +101,9 @@ final class H2Setup {
     }
     // The alias is preferred, because CHECKPOINT does not wait for H2's background writes.
     String call = ProtectionAlias.findCheckpointCall(statement);
-    checkpointSql = call == null && isAdmin ? builtInCheckpoint(dialect) : call;
+    boolean usesBuiltIn = call == null && isAdmin;
+    String builtIn = dialect == SqlDialect.OLD_H2 ? OLD_CHECKPOINT : CHECKPOINT;
+    String checkpointSql = usesBuiltIn ? builtIn : call;
     boolean isProtectedLocally =
         embeddedFile != null && embeddedFile.isProtectedLocally(connection);
     if (checkpointSql == null && !isProtectedLocally) {
@@ -119,35 +113,17 @@ final class H2Setup {
               + " yet. Connect as an admin, or protect the file as follows. "
               + ProtectionAlias.ADVICE);
     }
-  }
-
-  private static String builtInCheckpoint(SqlDialect dialect) {
-    return dialect == SqlDialect.OLD_H2 ? OLD_CHECKPOINT : CHECKPOINT;
-  }
-
-  /**
-   * Turns off the write delay again if commits rely on {@code CHECKPOINT}, which is unreliable with
-   * a delay. Before version 2.6, H2 forgets the setting whenever it closes the file, which happens
-   * when the last connection is closed or the server restarts.
-   *
-   * @param connection a connection in auto-commit mode
-   */
-  static void keepWriteDelayDisabled(DatabaseSetup setup, Connection connection)
-      throws SQLException {
-    H2File file = setup.file();
-    if (builtInCheckpoint(setup.dialect()).equals(setup.checkpointSql())
-        && (file == null || !file.isEmbedded(connection))) {
-      // Reading the setting first would be slower, because H2 then visits every chunk of the file.
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(DISABLE_WRITE_DELAY);
-      }
-    }
+    return new H2Durability(
+        embeddedFile,
+        checkpointSql,
+        /* needsZeroWriteDelay= */ usesBuiltIn,
+        new ReconnectDetector(connection));
   }
 
   /** Turns off H2's write delay, and returns whether this database user is allowed to do so. */
   private static boolean disableWriteDelay(Statement statement) throws SQLException {
     try {
-      statement.execute(DISABLE_WRITE_DELAY);
+      statement.execute(H2Durability.DISABLE_WRITE_DELAY);
       return true;
     } catch (SQLException e) {
       if (!ADMIN_REQUIRED.equals(e.getSQLState())) {
