@@ -12,15 +12,19 @@ import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
 import dev.lockstep.tlc.internal.settings.CheckSettings.GraphDump;
 import dev.lockstep.value.TlaValue;
+import dev.lockstep.waiting.Waiting;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -1264,6 +1268,40 @@ class TlcFaultsTest extends SmallModelTestBase {
 
     assertThat(ModelChecker.check(source(model, ""), options).verdict())
         .isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_stopped_simulation_ends_its_thread_even_in_the_middle_of_a_step() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Init == x = 0
+        Next == (\\A a, b, c \\in 0 .. 99999 : a + b + c >= x) = TRUE /\\ x' = 1
+        """;
+    CompletableFuture<Thread> worker = new CompletableFuture<>();
+    CheckListener listener =
+        new CheckListener() {
+          @Override
+          public void initialStatesComputed(long generated, long distinct) {
+            worker.complete(Thread.currentThread());
+          }
+        };
+    BooleanSupplier isInStep =
+        () ->
+            worker.isDone()
+                && Arrays.stream(worker.resultNow().getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("getNextStates"));
+    Options options = Options.deterministic().withStop(isInStep);
+    Search endless = new Search.Simulation(1, 10, OptionalLong.empty(), /* coverage= */ false);
+
+    SearchResult found =
+        SearchSettings.with(listener)
+            .<SearchResult, Exception, Exception>during(
+                () -> ModelChecker.search(source(model, "INIT Init NEXT Next"), options, endless));
+
+    assertThat(found.result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(worker.resultNow().join(Waiting.LIMIT)).isTrue();
   }
 
   @Test

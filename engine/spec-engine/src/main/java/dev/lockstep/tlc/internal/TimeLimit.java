@@ -109,12 +109,12 @@ public final class TimeLimit {
   }
 
   /** Returns a limit that expires only when {@link #end} is called. */
-  static TimeLimit untilEnded() {
+  public static TimeLimit untilEnded() {
     return new TimeLimit(System.nanoTime(), ChronoUnit.FOREVER.getDuration());
   }
 
   /** Makes this limit expire at the next poll. Any thread may call this method. */
-  void end() {
+  public void end() {
     isEnded = true;
   }
 
@@ -122,7 +122,8 @@ public final class TimeLimit {
    * Returns the result of {@code work}, or empty if this limit interrupted it. This method is
    * called once.
    */
-  <T, E extends Exception, F extends Exception> Optional<T> run(Work<T, E, F> work) throws E, F {
+  public <T, E extends Exception, F extends Exception> Optional<T> run(Work<T, E, F> work)
+      throws E, F {
     TimeLimit outer = CURRENT.get();
     CURRENT.set(this);
     open();

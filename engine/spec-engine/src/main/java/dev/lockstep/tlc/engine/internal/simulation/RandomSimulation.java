@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -95,6 +96,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private final Engine engine;
   private final EvaluatorAttempts attempts = new EvaluatorAttempts();
   private final EvaluatorTimings timings = new EvaluatorTimings();
+  private final List<TimeLimit> workerLimits;
   private final @Nullable CompiledSimulationModel compiled;
   private volatile @Nullable FailedBehaviour found;
   private volatile boolean cancelled;
@@ -118,6 +120,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
         search instanceof Search.Swarm swarm ? swarm.simulation() : (Search.Simulation) search;
     // Each worker has its own registers, so the result would depend on the number of workers.
     this.workers = !isLikeTlc && new SideEffects(spec).writes().isPresent() ? 1 : workers;
+    this.workerLimits = Stream.generate(TimeLimit::untilEnded).limit(this.workers).toList();
     this.control = new SimulationControl(spec, plan, this.workers, printed);
     this.generated = control.generated;
     control.start();
@@ -188,6 +191,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       return start(0, this::simulate).get();
     } catch (InterruptedException e) {
       cancel();
+      // The caller has stopped waiting, and a single step may need any amount of time and memory.
+      workerLimits.forEach(TimeLimit::end);
       return StepChecker.noViolation(progress()).inconclusive("it was ended early");
     } catch (ExecutionException e) {
       cancel();
@@ -206,7 +211,9 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   }
 
   private <T> Future<T> start(int number, Callable<T> work) {
-    FutureTask<T> task = new FutureTask<>(work);
+    FutureTask<T> task =
+        new FutureTask<>(
+            () -> workerLimits.get(number).run(work::call).orElseThrow(CancellationException::new));
     newThread(task, number).start();
     return task;
   }
@@ -520,6 +527,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
    */
   private <B extends RandomBehaviour> boolean finish(WalkStrategy<B> walk, long number, B behaviour)
       throws SpecException {
+    // If TLC has swallowed the abort of an evaluation, the finding is meaningless.
+    TimeLimit.check();
     depth.accumulateAndGet(behaviour.length(), Math::max);
     Optional<CheckFailure> finding = behaviour.run().flatMap(TlcRun::finding);
     boolean goesOn = finding.isEmpty();
