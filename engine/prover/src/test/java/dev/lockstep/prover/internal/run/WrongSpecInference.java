@@ -9,10 +9,12 @@ import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.term.Definition;
+import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.value.TlaValue;
@@ -25,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +42,7 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
   /** Tries to prove invariants that a model violates. Returns the verdict's name, or "REFUSED". */
   String outcome(SpecSource model, Map<String, String> overrides, List<String> broken)
       throws IOException, SpecException {
-    SpecSource spec = withOnlyConstants(model, specificationFor(model, broken), Map.of());
+    SpecSource spec = sourceFor(model, overrides, broken);
     Optional<Verdict> verdict = infer(new ProofSource(spec, overrides).withInvariants(broken));
     if (verdict.isEmpty()) {
       // Some specs leave it to their proof to declare the types of the constants.
@@ -54,15 +58,27 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
    * bounds nor its initial states.
    */
   boolean holdsWithoutBounds(SpecSource model, Map<String, String> overrides, String invariant)
-      throws SpecException, InterruptedException {
-    SpecSource spec =
-        withOnlyConstants(model, specificationFor(model, List.of(invariant)), overrides);
+      throws IOException, SpecException, InterruptedException {
+    SpecSource spec = sourceFor(model, overrides, List.of(invariant));
     String config = spec.config() + "INVARIANT " + invariant + "\n";
     return MutantChecks.check(
             new SpecSource(spec.module(), spec.directories(), spec.configName(), config),
             /* originalStates= */ 0)
         .filter(result -> result.verdict() == Verdict.HOLDS)
         .isPresent();
+  }
+
+  /** Returns the module and the configuration with which inference tries to prove invariants. */
+  SpecSource sourceFor(SpecSource model, Map<String, String> overrides, List<String> invariants)
+      throws IOException, SpecException {
+    String specification = specificationFor(model, invariants);
+    Set<String> needed = new TreeSet<>(overrides.keySet());
+    // These names are constant operators, not definitions.
+    needed.removeAll(files.protocol().substitutions().keySet());
+    needed.addAll(overrides.values());
+    needed.addAll(invariants);
+    needed.add(specification);
+    return withOnlyConstants(withFewestVariables(model, needed), specification, overrides);
   }
 
   /** Returns the protocol's specification, with its history if the invariants need that. */
@@ -78,14 +94,36 @@ record WrongSpecInference(SpecFiles files, Path folder, SmtSolver solver) {
     return needsHistory && definitions.containsKey("HistorySpec") ? "HistorySpec" : plain;
   }
 
+  /**
+   * Returns a model's configuration with the module that has the fewest variables, among those that
+   * it extends and that have the needed definitions. The model's own module may declare variables
+   * that the specification does not assign, and the model checker rejects such a module.
+   */
+  private static SpecSource withFewestVariables(SpecSource model, Set<String> needed)
+      throws IOException, SpecException {
+    ModuleTree best = ModuleTrees.parse(model.module(), model.directories(), Map.of());
+    for (String name : ExtendedModules.of(model.module(), model.directories()).keySet()) {
+      ModuleTree module = ModuleTrees.parse(name, model.directories(), Map.of());
+      Map<String, String> constants = new TreeMap<>(Configuration.of(model).replacements());
+      constants.keySet().retainAll(module.constants());
+      Set<String> defined = module.definitions().keySet();
+      if (module.variables().size() < best.variables().size()
+          && defined.containsAll(needed)
+          && defined.containsAll(constants.values())) {
+        best = module;
+      }
+    }
+    return new SpecSource(best.name(), model.directories(), model.configName(), model.config());
+  }
+
   private static boolean isVariableOutside(Term term, Term spec) {
     return term instanceof Term.Variable variable && !TermSyntax.mentions(spec, variable.name());
   }
 
   /**
-   * Returns a model's module with the protocol's specification and the values of its constants, in
-   * which inference first looks for a violating run. Any other part of the configuration would by
-   * itself rule out a proof.
+   * Returns a model's module with the protocol's specification, the values of its constants and the
+   * overrides, in which inference first looks for a violating run. Any other part of the
+   * configuration would by itself rule out a proof.
    */
   private static SpecSource withOnlyConstants(
       SpecSource model, String specification, Map<String, String> overrides) throws SpecException {
