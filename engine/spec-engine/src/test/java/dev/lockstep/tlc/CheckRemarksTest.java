@@ -289,6 +289,24 @@ class CheckRemarksTest {
   }
 
   @Test
+  void a_guard_that_overflows_the_stack_can_be_rewritten_as_the_message_says() throws Exception {
+    String module =
+        """
+        EXTENDS Naturals
+        VARIABLE i
+        Init == i = 0
+        Next == (\\A j \\in 1..500000 : j + i > 0) /\\ i' = i
+        Rewritten == (\\A j \\in 1..500000 : j + i > 0) = TRUE /\\ i' = i
+        """;
+
+    assertThat(failure("Wide", module, "INIT Init NEXT Next"))
+        .hasMessageContaining("(\\A ...) = TRUE");
+    SpecSource rewritten =
+        TestSpecs.sourceOf(directory, "Wide", module, "INIT Init NEXT Rewritten");
+    assertThat(TestSpecs.check(rewritten).verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
   void a_counterexample_that_cannot_be_reconstructed_gives_a_warning() throws Exception {
     // Unlike TLC, Lockstep's engine records what a step has read, and so never has this problem.
     SpecSource source =

@@ -231,6 +231,21 @@ class CheckpointTest {
   }
 
   @Test
+  void a_checkpoint_whose_lock_file_was_deleted_can_be_recovered_as_the_message_says()
+      throws Exception {
+    SpecSource source = SearchFixture.grid(directory, SIZE, "SPECIFICATION Fair INVARIANT Tagged");
+    createCheckpoint(source);
+    Path lock = folder().resolve("lockstep.lock");
+    Files.delete(lock);
+
+    assertRejected(source, true, "has a checkpoint, but its file lockstep.lock is missing");
+    Files.createFile(lock);
+
+    assertThat(search(source, 1, OptionalLong.empty(), true).result().verdict())
+        .isEqualTo(Verdict.HOLDS);
+  }
+
+  @Test
   void a_spec_with_tlc_registers_is_rejected_because_checkpoints_do_not_store_them()
       throws Exception {
     assertRejected(SearchFixture.grid(directory, 1, "INIT Init NEXT Counts"), false, "TLCSet");

@@ -53,6 +53,17 @@ class UndeclaredSymmetryTest {
   }
 
   @Test
+  void the_note_names_the_call_in_the_spec_instead_of_the_java_operator_behind_it()
+      throws Exception {
+    SpecSource source = source("INSTANCE Json\nI == ToJson(up) # \"\"", "INVARIANT I");
+
+    SymmetricRun run = SymmetricRun.check(source, Engine.AUTO);
+
+    assertThat(run.report().isUsed()).isFalse();
+    assertThat(run.report().note()).contains("ToJson at Ups line");
+  }
+
+  @Test
   void a_violation_that_depends_on_a_name_is_still_found() throws Exception {
     String definitions =
         "L == CHOOSE n \\in Node : TRUE\nBad == Seq(Node \\ {L})\n"

@@ -98,7 +98,8 @@ public final class EvaluationFailure {
   /** The message for a stack overflow. */
   public static final String STACK_OVERFLOW_MESSAGE =
       "a definition recurses without end, or too deeply for Java's stack: enlarge the stack with"
-          + " the option -Xss, as in LOCKSTEP_JAVA_OPTS=-Xss64m";
+          + " the option -Xss, as in LOCKSTEP_JAVA_OPTS=-Xss64m. In an action, TLC also recurses"
+          + " for each element of a \\A, unless you write that guard as (\\A ...) = TRUE";
 
   /** The warning for a counterexample of which only the last state is known. */
   public static final String PARTIAL_RUN_WARNING =

@@ -117,6 +117,13 @@ final class CheckpointFolder implements AutoCloseable {
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new UnusableFolderException("should be a directory for checkpoints, but is a file");
     }
+    // A running check may still hold the lock on the deleted file, so only the user can tell
+    // whether it is safe to create a new one.
+    if (!Files.exists(folder.resolve(LOCK)) && Files.exists(latestFile(folder, MANIFEST))) {
+      throw new UnusableFolderException(
+          "has a checkpoint, but its file %s is missing: make sure that no check is still running there, create an empty file with that name, and recover"
+              .formatted(LOCK));
+    }
     if (recover && !Files.exists(folder.resolve(LOCK))) {
       throw new UnusableFolderException(
           "has no checkpoint to recover from, because %s: name the directory that the check was given for its checkpoints"

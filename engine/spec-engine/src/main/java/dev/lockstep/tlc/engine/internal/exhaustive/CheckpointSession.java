@@ -225,7 +225,7 @@ final class CheckpointSession {
     List<String> differences = ModelDigests.differencesFromCheckpoint(spec, source, savedDigests);
     if (!differences.isEmpty()) {
       throw new UnusableFolderException(
-          "has a checkpoint of another model; what differs: %s. Recover with the original model, or begin anew"
+          "has a checkpoint of another model; what differs: %s. Recover with the model and the options of the first run, or begin anew"
               .formatted(String.join(", ", differences)));
     }
     folder.restore();

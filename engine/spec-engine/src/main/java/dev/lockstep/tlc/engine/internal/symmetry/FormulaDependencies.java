@@ -271,8 +271,7 @@ final class FormulaDependencies {
         }
       }
       case UNKNOWN ->
-          recordObstacle(
-              operator.getName() + ", which TLC evaluates in Java, at " + location(site));
+          recordObstacle(describe(operator.getName() + ", which TLC evaluates in Java,", site));
     }
   }
 
