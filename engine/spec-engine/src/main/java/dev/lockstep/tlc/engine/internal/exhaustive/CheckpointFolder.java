@@ -117,14 +117,15 @@ final class CheckpointFolder implements AutoCloseable {
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new UnusableFolderException("should be a directory for checkpoints, but is a file");
     }
+    boolean hasLockFile = Files.exists(folder.resolve(LOCK));
     // A running check may still hold the lock on the deleted file, so only the user can tell
     // whether it is safe to create a new one.
-    if (!Files.exists(folder.resolve(LOCK)) && Files.exists(latestFile(folder, MANIFEST))) {
+    if (!hasLockFile && Files.exists(latestFile(folder, MANIFEST))) {
       throw new UnusableFolderException(
           "has a checkpoint, but its file %s is missing: make sure that no check is still running there, create an empty file with that name, and recover"
               .formatted(LOCK));
     }
-    if (recover && !Files.exists(folder.resolve(LOCK))) {
+    if (recover && !hasLockFile) {
       throw new UnusableFolderException(
           "has no checkpoint to recover from, because %s: name the directory that the check was given for its checkpoints"
               .formatted(
@@ -136,7 +137,7 @@ final class CheckpointFolder implements AutoCloseable {
           "has no checkpoint to recover from: the check came to its verdict, or ended before its"
               + " first checkpoint; begin anew");
     }
-    if (!Files.exists(folder.resolve(LOCK)) && !fileNames(folder).isEmpty()) {
+    if (!hasLockFile && !fileNames(folder).isEmpty()) {
       throw new UnusableFolderException(
           "has other files in it: name a directory that is new or empty");
     }
