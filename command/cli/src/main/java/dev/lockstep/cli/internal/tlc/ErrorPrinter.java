@@ -167,7 +167,8 @@ final class ErrorPrinter {
   private static String wording(int code, String text, TraceDescription trace) {
     if (code == Code.STACK_OVERFLOW) {
       return "This was a Java StackOverflowError. A definition recurses without end, or needs a"
-          + " larger stack, as with Java's option -Xss64m.";
+          + " larger stack, as with Java's option -Xss64m. In an action, TLC also recurses for each"
+          + " element of a \\A, unless you write that guard as (\\A ...) = TRUE.";
     }
     if (code == Code.GENERAL && !trace.states().isEmpty() && !text.startsWith(UNEXPECTED)) {
       return UNEXPECTED + "\nThe exception was a java.lang.RuntimeException\n: " + text;
