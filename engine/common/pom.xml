@@ -13,7 +13,7 @@
 
   <artifactId>lockstep-common</artifactId>
   <name>Lockstep: common</name>
-  <description>Collections and streams that Lockstep's tools share. It has no API.</description>
+  <description>Results, text, collections and streams that Lockstep's tools share. It has no API.</description>
 
   <properties>
     <lockstep.root>${project.basedir}/../..</lockstep.root>
@@ -23,4 +23,13 @@
     <javadoc.page>dev/architecture.md</javadoc.page>
     <javadoc.page.phase>package</javadoc.page.phase>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <!-- Only the modules that produce results need it, and they declare it. -->
+      <optional>true</optional>
+    </dependency>
+  </dependencies>
 </project>

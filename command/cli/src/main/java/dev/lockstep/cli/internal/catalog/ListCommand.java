@@ -12,8 +12,10 @@ import dev.lockstep.cli.internal.catalog.VerifyResults.Result;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.TextTable;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -191,7 +193,7 @@ public final class ListCommand implements Callable<Integer> {
             expectation(model),
             count(model.distinct()),
             count(model.total()),
-            CommandOutput.word(model.time()));
+            TextFormats.word(model.time()));
       }
     }
     output.table(indent, table);
@@ -200,7 +202,7 @@ public final class ListCommand implements Callable<Integer> {
             .filter(model -> model.kind() != Kind.HOLDS)
             .collect(
                 Collectors.groupingBy(
-                    model -> CommandOutput.word(model.kind()), TreeMap::new, Collectors.counting()))
+                    model -> TextFormats.word(model.kind()), TreeMap::new, Collectors.counting()))
             .entrySet()
             .stream()
             .map(kind -> kind.getValue() + " of kind " + kind.getKey())
@@ -218,8 +220,8 @@ public final class ListCommand implements Callable<Integer> {
     for (Model model : protocol.models()) {
       String distinct = count(model.distinct());
       String total = count(model.total());
-      String time = CommandOutput.word(model.time());
-      String kind = CommandOutput.word(model.kind());
+      String time = TextFormats.word(model.time());
+      String kind = TextFormats.word(model.kind());
       narrow.row(model.name(), kind, expectation(model), distinct, total, time);
       table.row(model.name(), kind, expectation(model), distinct, total, time, model.about());
     }
@@ -245,7 +247,7 @@ public final class ListCommand implements Callable<Integer> {
     return results.isEmpty()
         ? style.dim("not verified here yet")
         : results.stream()
-            .map(result -> result.question() + " " + style.verdict(result.verdict()))
+            .map(result -> result.question() + " " + Verdicts.text(style, result.verdict()))
             .collect(
                 Collectors.joining(", ", "verified here: ", " (" + results.getLast().at() + ")"));
   }
@@ -255,7 +257,7 @@ public final class ListCommand implements Callable<Integer> {
   }
 
   private static String count(OptionalLong count) {
-    return count.isPresent() ? CommandOutput.number(count.getAsLong()) : "-";
+    return count.isPresent() ? TextFormats.number(count.getAsLong()) : "-";
   }
 
   private void printJson(
@@ -293,13 +295,13 @@ public final class ListCommand implements Callable<Integer> {
   private static void describe(Model model, ObjectNode entry) {
     entry
         .put("name", model.name())
-        .put("kind", CommandOutput.word(model.kind()))
+        .put("kind", TextFormats.word(model.kind()))
         .put("about", model.about())
         .put("module", model.module())
         .put("config", model.config())
-        .put("time", CommandOutput.word(model.time()))
+        .put("time", TextFormats.word(model.time()))
         .put("conform", model.conform())
-        .put("verdict", CommandOutput.word(model.verdict()));
+        .put("verdict", TextFormats.word(model.verdict()));
     model.property().ifPresent(property -> entry.put("property", property));
     model.distinct().ifPresent(distinct -> entry.put("distinct", distinct));
     model.total().ifPresent(total -> entry.put("total", total));

@@ -21,13 +21,14 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.mutants.MutationRunner;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.TextTable;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.prove.ProveCommand;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.mutants.KillMatrixText;
 import dev.lockstep.site.internal.drawing.DrawingException;
 import dev.lockstep.site.internal.drawing.Drawings;
@@ -518,8 +519,8 @@ public final class PinCommand implements Callable<Integer> {
 
   private static String change(OptionalLong before, long now) {
     return before.isPresent() && before.getAsLong() != now
-        ? CommandOutput.number(before.getAsLong()) + " -> " + CommandOutput.number(now)
-        : CommandOutput.number(now);
+        ? TextFormats.number(before.getAsLong()) + " -> " + TextFormats.number(now)
+        : TextFormats.number(now);
   }
 
   private static String reason(PinnedCheck check) {

@@ -10,6 +10,7 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.site.Site;
 import dev.lockstep.site.SiteException;
 import dev.lockstep.tlc.SpecException;
@@ -113,9 +114,9 @@ public final class SiteCommand implements Callable<Integer> {
           "%s: %s pages about %s, %s of them runs"
               .formatted(
                   first,
-                  CommandOutput.number(made.pages()),
-                  CommandOutput.count(made.protocols(), "protocol"),
-                  CommandOutput.number(made.runs())));
+                  TextFormats.number(made.pages()),
+                  TextFormats.count(made.protocols(), "protocol"),
+                  TextFormats.number(made.runs())));
     }
     opening.show(first, output);
     return ExitCode.OK;

@@ -12,16 +12,18 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.TextTable;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.mutants.KillLayer;
 import dev.lockstep.mutants.KillMatrix;
 import dev.lockstep.mutants.KillMatrixText;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.verification.Answer;
 import dev.lockstep.verification.Question;
 import dev.lockstep.verification.Verification;
@@ -210,14 +212,14 @@ public final class VerifyCommand implements Callable<Integer> {
     for (Protocol protocol : protocols) {
       List<Answer> about =
           answers.stream().filter(answer -> answer.protocol().equals(protocol.name())).toList();
-      output.line(style.strong(protocol.name()) + "  " + style.verdict(worst(about)));
+      output.line(style.strong(protocol.name()) + "  " + Verdicts.text(style, worst(about)));
       TextTable table = new TextTable("", "", "found", "work");
       for (Answer answer : about) {
         table.row(
             answer.question().title(),
-            style.verdict(answer.verdict()),
+            Verdicts.text(style, answer.verdict()),
             answer.summary(),
-            CommandOutput.duration(answer.work()));
+            TextFormats.duration(answer.work()));
       }
       output.table(2, table);
       for (Answer answer : about) {
@@ -239,8 +241,8 @@ public final class VerifyCommand implements Callable<Integer> {
     output.line(
         "%s in %s%s"
             .formatted(
-                style.verdict(assessment.verdict()),
-                CommandOutput.duration(elapsed),
+                Verdicts.text(style, assessment.verdict()),
+                TextFormats.duration(elapsed),
                 assessment.reason().map(reason -> ": " + reason).orElse("")));
   }
 
@@ -257,7 +259,7 @@ public final class VerifyCommand implements Callable<Integer> {
           list.addObject()
               .put("protocol", answer.protocol())
               .put("question", answer.question().title())
-              .put("verdict", CommandOutput.word(answer.verdict()))
+              .put("verdict", TextFormats.word(answer.verdict()))
               .put("summary", answer.summary())
               .put("workSeconds", answer.work().toMillis() / 1000.0);
       put(node.putObject("figures"), answer.figures());

@@ -19,11 +19,12 @@ import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.TextTable;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.report.internal.ShownRun;
 import dev.lockstep.site.internal.run.CheckedModel;
@@ -38,6 +39,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -541,7 +543,7 @@ public final class CheckCommand implements Callable<Integer> {
     if (output.isJson()) {
       output.print(document);
     } else {
-      output.line(output.style().verdict(verdict) + total);
+      output.line(Verdicts.text(output.style(), verdict) + total);
     }
     writePage(
         files.protocol().name() + total, () -> CheckReport.of(files, checks, runner::engineResult));
@@ -578,13 +580,13 @@ public final class CheckCommand implements Callable<Integer> {
     for (PinnedCheck check : checks) {
       Result result = check.result();
       table.row(
-          style.mark(check.verdict()),
+          Verdicts.mark(style, check.verdict()),
           check.model().name(),
           property(check.model().verdict(), check.model().property()),
           property(result.verdict(), result.property()),
           result.distinct(),
           result.generated(),
-          CommandOutput.duration(result.elapsed()),
+          TextFormats.duration(result.elapsed()),
           runner.engineResult(check).engine().toString());
     }
     output.table(0, table);
@@ -621,11 +623,11 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private static String formatCount(String format, OptionalLong number) {
-    return number.isPresent() ? format.formatted(CommandOutput.number(number.getAsLong())) : "";
+    return number.isPresent() ? format.formatted(TextFormats.number(number.getAsLong())) : "";
   }
 
   private static String property(Verdict verdict, Optional<String> property) {
-    return property.orElseGet(() -> CommandOutput.word(verdict));
+    return property.orElseGet(() -> TextFormats.word(verdict));
   }
 
   private Engine engine() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -131,8 +132,8 @@ final class CheckFiles {
           "%s of %s and %s is in %s%s"
               .formatted(
                   graph.isComplete() ? "the graph" : "a graph",
-                  CommandOutput.count(graph.states(), "state"),
-                  CommandOutput.count(graph.steps(), "step"),
+                  TextFormats.count(graph.states(), "state"),
+                  TextFormats.count(graph.steps(), "step"),
                   file,
                   graph.isComplete() ? "" : "; the model has more (see --dot-states)"));
     } catch (SpecException e) {

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.PinnedCheck;
-import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.ValueJson;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.output.ValueJson;
 import java.util.List;
 
 /** Adds the results of {@code check} to a JSON document. */
@@ -62,12 +62,12 @@ final class CheckJson {
     document.put("model", model.name());
     document.put("asExpected", check.differences().isEmpty());
     ObjectNode expected = document.putObject("expected");
-    expected.put("verdict", CommandOutput.word(model.verdict()));
+    expected.put("verdict", TextFormats.word(model.verdict()));
     model.property().ifPresent(property -> expected.put("property", property));
     model.distinct().ifPresent(number -> expected.put("distinct", number));
     model.total().ifPresent(number -> expected.put("total", number));
     ObjectNode actual = document.putObject("actual");
-    actual.put("verdict", CommandOutput.word(check.result().verdict()));
+    actual.put("verdict", TextFormats.word(check.result().verdict()));
     addResult(actual, check.result());
     check.differences().forEach(document.putArray("differences")::add);
     if (withTrace) {
@@ -86,7 +86,7 @@ final class CheckJson {
         .ifPresent(
             violation -> {
               document.put("property", violation.property());
-              document.put("kind", CommandOutput.word(violation.kind()).replace('_', '-'));
+              document.put("kind", TextFormats.word(violation.kind()).replace('_', '-'));
               if (!violation.detail().isEmpty()) {
                 document.put("detail", violation.detail());
               }

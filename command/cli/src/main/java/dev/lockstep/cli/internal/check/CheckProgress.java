@@ -1,8 +1,8 @@
 package dev.lockstep.cli.internal.check;
 
 import dev.lockstep.catalog.Model;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -52,8 +52,8 @@ final class CheckProgress {
   /** Describes the progress of one model. */
   static String text(Progress progress, boolean isSimulation) {
     double seconds = Math.max(0.001, progress.elapsed().toMillis() / 1000.0);
-    String states = CommandOutput.number(progress.generated());
-    String speed = CommandOutput.number(Math.round(progress.generated() / seconds));
+    String states = TextFormats.number(progress.generated());
+    String speed = TextFormats.number(Math.round(progress.generated() / seconds));
     if (isSimulation) {
       return "%s states of random behaviours, %s states/s".formatted(states, speed);
     }
@@ -61,8 +61,8 @@ final class CheckProgress {
         .formatted(
             states,
             progress.liveness() ? ", looking for endless runs" : "",
-            CommandOutput.number(progress.distinct()),
-            CommandOutput.number(progress.queued()),
+            TextFormats.number(progress.distinct()),
+            TextFormats.number(progress.queued()),
             progress.depth(),
             speed);
   }

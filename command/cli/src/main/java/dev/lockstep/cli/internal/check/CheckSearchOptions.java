@@ -7,6 +7,7 @@ import static dev.lockstep.cli.internal.option.OptionChecks.requireJobCount;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.Search;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -272,7 +273,7 @@ final class CheckSearchOptions {
             output.progressNote(
                 ProgramName.substitute(
                     "waiting for %s: `%s --fingerprints`"
-                        .formatted(CommandOutput.count(sets, "fingerprint set"), command))));
+                        .formatted(TextFormats.count(sets, "fingerprint set"), command))));
     output.progressNote(ProgramName.substitute("waiting for workers: `" + command + "`"));
   }
 }

@@ -2,7 +2,8 @@ package dev.lockstep.cli.internal.check;
 
 import dev.lockstep.catalog.Diagram;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.WarningPrinter;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.SequenceDiagram;
 import dev.lockstep.diagram.StepNames;
@@ -14,6 +15,7 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SearchResult.Simulated;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -37,7 +39,7 @@ final class CheckText {
   String verdict(EngineResult found) {
     Result result = found.result();
     String detail = result.verdict() == Verdict.HOLDS ? "" : ": " + reason(result);
-    return output.style().verdict(result.verdict()) + detail + "; " + figures(found);
+    return Verdicts.text(output.style(), result.verdict()) + detail + "; " + figures(found);
   }
 
   /** Returns the counts, the duration and the engine of a check. */
@@ -45,14 +47,14 @@ final class CheckText {
     Result result = found.result();
     String scope =
         found.search().tally().orElse(null) instanceof Simulated(long seed, long behaviours)
-            ? "seed %d, %s,".formatted(seed, CommandOutput.count(behaviours, "behaviour"))
-            : CommandOutput.number(result.distinct()) + " distinct of";
+            ? "seed %d, %s,".formatted(seed, TextFormats.count(behaviours, "behaviour"))
+            : TextFormats.number(result.distinct()) + " distinct of";
     return "%s %s states, depth %d, in %s; %s"
         .formatted(
             scope,
-            CommandOutput.number(result.generated()),
+            TextFormats.number(result.generated()),
             result.depth(),
-            CommandOutput.duration(result.elapsed()),
+            TextFormats.duration(result.elapsed()),
             engine(found));
   }
 
@@ -137,7 +139,7 @@ final class CheckText {
         .flatMap(String::lines)
         .forEach(line -> output.line("  " + WarningPrinter.escaped(line)));
     if (printed.leftOut() > 0) {
-      output.line("  … and %s more".formatted(CommandOutput.number(printed.leftOut())));
+      output.line("  … and %s more".formatted(TextFormats.number(printed.leftOut())));
     }
   }
 

@@ -7,6 +7,7 @@ import dev.lockstep.cli.internal.output.JUnitXml;
 import dev.lockstep.cli.internal.output.JUnitXml.Case;
 import dev.lockstep.cli.internal.output.JUnitXml.Problem;
 import dev.lockstep.cli.internal.output.JUnitXml.Suite;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -54,8 +55,7 @@ final class CheckXml {
     Optional<Problem> problem =
         verdict == Verdict.HOLDS
             ? Optional.empty()
-            : Optional.of(
-                new Problem(verdict, CommandOutput.word(verdict), message, trace(result)));
+            : Optional.of(new Problem(verdict, TextFormats.word(verdict), message, trace(result)));
     cases.put(
         model, new Case(suite, model, Optional.of(result.elapsed()), problem, result.warnings()));
   }

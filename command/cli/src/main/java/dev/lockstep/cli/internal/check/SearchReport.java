@@ -3,7 +3,8 @@ package dev.lockstep.cli.internal.check;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextTable;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SearchResult.ActionCount;
@@ -95,7 +96,7 @@ final class SearchReport {
     if (found.tally().orElse(null) instanceof Kept kept && kept.saved().isPresent()) {
       output.line(
           "a checkpoint has %s distinct states; resume from it with --recover %s"
-              .formatted(CommandOutput.number(kept.saved().getAsLong()), kept.directory()));
+              .formatted(TextFormats.number(kept.saved().getAsLong()), kept.directory()));
     }
   }
 
@@ -103,13 +104,12 @@ final class SearchReport {
     List<String> rare =
         rare().stream()
             .map(
-                name ->
-                    "%s (%s)".formatted(name, CommandOutput.number(steps.getOrDefault(name, 0L))))
+                name -> "%s (%s)".formatted(name, TextFormats.number(steps.getOrDefault(name, 0L))))
             .toList();
     if (!rare.isEmpty()) {
       output.line(
           "rare among %s steps: %s"
-              .formatted(CommandOutput.number(total()), String.join(", ", rare)));
+              .formatted(TextFormats.number(total()), String.join(", ", rare)));
     }
     List<String> never = actionsWithSteps(0, 0);
     if (!never.isEmpty()) {

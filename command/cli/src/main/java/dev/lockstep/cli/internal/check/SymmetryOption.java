@@ -3,7 +3,7 @@ package dev.lockstep.cli.internal.check;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.WarningPrinter;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.SymmetryReport;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.CheckWorker;
 import dev.lockstep.tlc.CheckWorker.Job;
 import dev.lockstep.tlc.CheckWorker.Outcome;
@@ -137,7 +138,7 @@ public final class WorkerCommand implements Callable<Integer> {
           (fingerprints ? "%s; this set had %s" : "%s; this worker looked at %s")
               .formatted(
                   outcome.cutShort().orElse("the check is over"),
-                  CommandOutput.count(outcome.states(), fingerprints ? "fingerprint" : "state")));
+                  TextFormats.count(outcome.states(), fingerprints ? "fingerprint" : "state")));
     }
     return outcome.cutShort().isPresent() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
   }

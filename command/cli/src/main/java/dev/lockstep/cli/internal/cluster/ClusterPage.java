@@ -2,13 +2,13 @@ package dev.lockstep.cli.internal.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cluster.internal.analysis.LatencySummary;
 import dev.lockstep.cluster.internal.analysis.SavedRun;
 import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.Message;
 import dev.lockstep.cluster.internal.protocol.MessageJson;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.report.internal.HtmlReportTemplate;
 import dev.lockstep.report.internal.PageJson;
 import dev.lockstep.tlc.internal.MessageText;
@@ -106,7 +106,7 @@ final class ClusterPage {
           .add(request.dest())
           .add(request.line())
           .add(call.reply().map(Message::line).orElse(0))
-          .add(CommandOutput.word(call.outcome()))
+          .add(TextFormats.word(call.outcome()))
           .add(describe(request) + call.reply().map(reply -> " -> " + describe(reply)).orElse(""))
           .add(request.timeMicros())
           .add(call.reply().isPresent() ? LatencySummary.millis(call) : 0);

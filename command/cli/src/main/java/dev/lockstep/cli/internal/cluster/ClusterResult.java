@@ -2,8 +2,6 @@ package dev.lockstep.cli.internal.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.cluster.internal.analysis.PropagationSummary;
@@ -12,7 +10,11 @@ import dev.lockstep.cluster.internal.analysis.SavedRun;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.MessageJson;
 import dev.lockstep.cluster.internal.store.RunManifest;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +46,7 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
   static String title(RunManifest manifest) {
     return manifest.workload()
         + " on "
-        + CommandOutput.count(manifest.nodes(), "node")
+        + TextFormats.count(manifest.nodes(), "node")
         + ", seed "
         + manifest.seed();
   }
@@ -53,14 +55,14 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
     RunStatistics all = run.statistics();
     String faults =
         all.faults().entrySet().stream()
-            .map(kind -> kind.getKey() + " " + CommandOutput.number(kind.getValue()))
+            .map(kind -> kind.getKey() + " " + TextFormats.number(kind.getValue()))
             .collect(Collectors.joining(", "));
     List<String> lines = new ArrayList<>();
     lines.add(
         String.format(
             Locale.ROOT,
             "%s in %.1f s: %,d ok, %,d failed, %,d unknown",
-            CommandOutput.count(all.operations(), "operation"),
+            TextFormats.count(all.operations(), "operation"),
             all.seconds(),
             all.ok(),
             all.failed(),
@@ -69,7 +71,7 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
         String.format(
             Locale.ROOT,
             "%s, %,d of them between servers: %.1f for each operation%s",
-            CommandOutput.count(all.messages(), "message"),
+            TextFormats.count(all.messages(), "message"),
             all.serverMessages(),
             all.messagesPerOperation(),
             run.manifest().workload().equals("kafka")
@@ -82,7 +84,7 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
             : "faults: "
                 + faults
                 + "; "
-                + CommandOutput.count(all.takeovers(), "takeover")
+                + TextFormats.count(all.takeovers(), "takeover")
                 + (run.manifest().defaultFaults() ? " (--nemesis none turns faults off)" : ""));
     return lines;
   }
@@ -96,7 +98,7 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
         times.maxMillis(),
         times.missing() == 0
             ? ""
-            : "; " + CommandOutput.number(times.missing()) + " did not reach all nodes");
+            : "; " + TextFormats.number(times.missing()) + " did not reach all nodes");
   }
 
   void print(CommandOutput output) {
@@ -106,7 +108,7 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
     checks.forEach(
         (name, found) -> {
           Verdict verdict = VerdictRule.verdictOf(found.verdict());
-          output.line(name + ": " + style.verdict(verdict) + ": " + found.summary());
+          output.line(name + ": " + Verdicts.text(style, verdict) + ": " + found.summary());
           found.details().stream()
               .filter(line -> !isAmongWarnings(name, line))
               .forEach(line -> output.line("  " + line));
@@ -140,7 +142,7 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
           ObjectNode check =
               document
                   .putObject(name)
-                  .put("verdict", CommandOutput.word(found.verdict()))
+                  .put("verdict", TextFormats.word(found.verdict()))
                   .put("summary", found.summary());
           found.details().forEach(check.putArray("details")::add);
           found.offendingLines().forEach(check.putArray("lines")::add);

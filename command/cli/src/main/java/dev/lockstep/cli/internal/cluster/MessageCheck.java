@@ -1,10 +1,10 @@
 package dev.lockstep.cli.internal.cluster;
 
 import dev.lockstep.cli.internal.error.InputException;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.validate.LogCheck;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.store.RunFolder;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.RunReport;
 import dev.lockstep.history.HistoryVerdict;
@@ -71,7 +71,7 @@ final class MessageCheck {
         report.runs().stream().flatMap(run -> check.explanation(run).stream()).distinct().toList();
     return new Judgement(
         HistoryVerdict.HOLDS,
-        spec + " allows all " + CommandOutput.count(steps, "event"),
+        spec + " allows all " + TextFormats.count(steps, "event"),
         details,
         List.of(),
         report.runs().stream().flatMap(run -> warnings(run).stream()).distinct().toList());
@@ -91,7 +91,7 @@ final class MessageCheck {
       return new Judgement(
           HistoryVerdict.INCONCLUSIVE,
           "only "
-              + CommandOutput.count(run.validation().matched(), "event")
+              + TextFormats.count(run.validation().matched(), "event")
               + " could be checked against "
               + spec,
           details,

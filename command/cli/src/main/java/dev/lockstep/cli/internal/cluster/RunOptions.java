@@ -1,7 +1,6 @@
 package dev.lockstep.cli.internal.cluster;
 
 import dev.lockstep.cli.internal.error.InputException;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cluster.internal.nemesis.FaultPlan;
 import dev.lockstep.cluster.internal.network.Latency;
 import dev.lockstep.cluster.internal.process.Programs;
@@ -11,6 +10,7 @@ import dev.lockstep.cluster.internal.store.RunFolder;
 import dev.lockstep.cluster.internal.store.RunManifest;
 import dev.lockstep.cluster.internal.workload.WorkloadOptions;
 import dev.lockstep.cluster.internal.workload.Workloads;
+import dev.lockstep.common.internal.text.TextFormats;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.FileAlreadyExistsException;
@@ -298,7 +298,7 @@ abstract class RunOptions {
               + " must be from "
               + BigDecimal.valueOf(min).stripTrailingZeros()
               + " to "
-              + CommandOutput.number(max));
+              + TextFormats.number(max));
     }
   }
 }

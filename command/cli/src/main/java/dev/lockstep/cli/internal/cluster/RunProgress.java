@@ -4,6 +4,7 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cluster.internal.network.Packet;
 import dev.lockstep.cluster.internal.network.RunListener;
+import dev.lockstep.common.internal.text.TextFormats;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -38,7 +39,7 @@ record RunProgress(RunOptions options, CommandOutput output, ProgressLine progre
   public void progressed(long millis, int messages) {
     progress.show(
         (millis < options.load().seconds() * 1000 ? "running: " : "recovering: ")
-            + CommandOutput.count(messages, "message"));
+            + TextFormats.count(messages, "message"));
   }
 
   private void print(String prefix, Packet packet) {

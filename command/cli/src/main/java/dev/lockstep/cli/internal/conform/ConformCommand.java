@@ -14,10 +14,11 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Bindings;
 import dev.lockstep.conformance.Budget;
@@ -35,6 +36,7 @@ import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -351,11 +353,11 @@ public final class ConformCommand implements Callable<Integer> {
         .formatted(
             next.name(),
             progress.resuming() ? "resuming, " : "",
-            CommandOutput.number(progress.states()),
-            CommandOutput.number(progress.edges()),
-            CommandOutput.number(progress.queued()),
+            TextFormats.number(progress.states()),
+            TextFormats.number(progress.edges()),
+            TextFormats.number(progress.queued()),
             progress.depth(),
-            CommandOutput.number(progress.edgesPerSecond()));
+            TextFormats.number(progress.edgesPerSecond()));
   }
 
   private void show(ConformanceReport report, StepNames names) {
@@ -363,7 +365,7 @@ public final class ConformCommand implements Callable<Integer> {
     output.line(
         output.style().strong(report.protocol() + " " + compared.name())
             + "  "
-            + output.style().verdict(report.verdict())
+            + Verdicts.text(output.style(), report.verdict())
             + "  "
             + compared.about());
     ConformanceText.lines(report, output.columns() - 2, names)
@@ -396,14 +398,14 @@ public final class ConformCommand implements Callable<Integer> {
     String summary =
         switch (verdict) {
           case HOLDS ->
-              "code and spec are the same in " + CommandOutput.count(reports.size(), "model");
+              "code and spec are the same in " + TextFormats.count(reports.size(), "model");
           case VIOLATED ->
               reports.stream().anyMatch(report -> report.comparison().verdict() == Verdict.VIOLATED)
                   ? "code and spec differ"
                   : "code and spec agree, but their counts are not the pinned ones";
           case INCONCLUSIVE -> "code and spec are the same in all states that were compared";
         };
-    return output.style().verdict(verdict) + ": " + summary;
+    return Verdicts.text(output.style(), verdict) + ": " + summary;
   }
 
   private static Verdict worst(List<ConformanceReport> reports, List<Model> remaining) {

@@ -3,13 +3,13 @@ package dev.lockstep.cli.internal.conform;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.ValueJson;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.conformance.ComparisonReport;
 import dev.lockstep.conformance.ComparisonReport.LatitudeUse;
 import dev.lockstep.conformance.ConformanceReport;
 import dev.lockstep.conformance.Difference;
 import dev.lockstep.conformance.Divergence;
+import dev.lockstep.tlc.internal.output.ValueJson;
 
 /** Converts the results of {@code conform} to JSON. */
 final class ConformJson {
@@ -23,7 +23,7 @@ final class ConformJson {
         JsonNodeFactory.instance
             .objectNode()
             .put("model", report.model().name())
-            .put("verdict", CommandOutput.word(report.verdict()))
+            .put("verdict", TextFormats.word(report.verdict()))
             .put("states", comparison.states())
             .put("edges", comparison.edges());
     report.model().distinct().ifPresent(pinned -> node.put("pinnedStates", pinned));

@@ -9,10 +9,10 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.StepPrompt;
-import dev.lockstep.cli.internal.output.ValueJson;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.LoadedModel;
@@ -21,6 +21,7 @@ import dev.lockstep.conformance.Replay.Stage;
 import dev.lockstep.conformance.ReplayText;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.ValueJson;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceException;
@@ -134,7 +135,7 @@ final class ScenarioReplay {
         ? List.of()
         : List.of(
             "%s of the scenario could not be replayed, because neither side takes step %d"
-                .formatted(CommandOutput.count(remaining, "later step"), last));
+                .formatted(TextFormats.count(remaining, "later step"), last));
   }
 
   private static ObjectNode json(Stage stage) {

@@ -11,10 +11,11 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.output.StepPrompt;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.driver.CommandLine;
 import dev.lockstep.driver.DriverException;
@@ -34,6 +35,7 @@ import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -410,13 +412,13 @@ public final class DriveCommand implements Callable<Integer> {
 
   private static String progressText(Trial.Progress progress) {
     return progress.allEdges() == 0
-        ? progress.what() + ": " + CommandOutput.number(progress.edges()) + " steps"
+        ? progress.what() + ": " + TextFormats.number(progress.edges()) + " steps"
         : "%s: %s of %s steps of the spec, %s taken"
             .formatted(
                 progress.what(),
-                CommandOutput.number(progress.edges()),
-                CommandOutput.number(progress.allEdges()),
-                CommandOutput.number(progress.steps()));
+                TextFormats.number(progress.edges()),
+                TextFormats.number(progress.allEdges()),
+                TextFormats.number(progress.steps()));
   }
 
   private int replay(BoundedModel model, Implementation code, TrialOptions options)
@@ -455,7 +457,7 @@ public final class DriveCommand implements Callable<Integer> {
       output.line("");
       output.line(
           result.warnings().isEmpty()
-              ? output.style().verdict(verdict)
+              ? Verdicts.text(output.style(), verdict)
                   + (finding.isPresent()
                       ? ": code and spec differ"
                       : ": code and spec agree on all " + run.events().size() + " steps")

@@ -9,10 +9,11 @@ import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.paths.Covering;
@@ -113,8 +114,8 @@ public final class PathsCommand implements Callable<Integer> {
                         "%s: %s states, %s steps"
                             .formatted(
                                 model.name(),
-                                CommandOutput.number(progress.states()),
-                                CommandOutput.number(progress.edges()))));
+                                TextFormats.number(progress.states()),
+                                TextFormats.number(progress.edges()))));
         interruption.extendStopTimeout();
         output.phases().begin("the paths were chosen");
         line.show("finding paths");
@@ -188,8 +189,7 @@ public final class PathsCommand implements Callable<Integer> {
     output.line(
         output.style().strong(model.name())
             + "  %s states, %s steps"
-                .formatted(
-                    CommandOutput.number(graph.states()), CommandOutput.number(graph.edges())));
+                .formatted(TextFormats.number(graph.states()), TextFormats.number(graph.edges())));
     WarningPrinter.print(output, "", assessment.warnings());
     lines(covering).forEach(line -> output.line("  " + line));
     written().ifPresent(file -> output.line("  written to " + file));
@@ -210,20 +210,20 @@ public final class PathsCommand implements Callable<Integer> {
     lines.add(
         "%s with %s %s all %s; the longest has %s"
             .formatted(
-                CommandOutput.count(covering.paths().size(), "path"),
-                CommandOutput.count(covering.steps(), "step"),
+                TextFormats.count(covering.paths().size(), "path"),
+                TextFormats.count(covering.steps(), "step"),
                 covering.paths().size() == 1 ? "covers" : "cover",
                 cover.word(),
-                CommandOutput.number(covering.longest())));
+                TextFormats.number(covering.longest())));
     long calls = covering.steps() + covering.paths().size();
     lines.add(
         calls == covering.minimum()
             ? "starts and steps add up to %s, which is the minimum"
-                .formatted(CommandOutput.number(calls))
+                .formatted(TextFormats.number(calls))
             : "starts and steps add up to %s; the minimum is at least %s, so this is at most %s times the minimum"
                 .formatted(
-                    CommandOutput.number(calls),
-                    CommandOutput.number(covering.minimum()),
+                    TextFormats.number(calls),
+                    TextFormats.number(covering.minimum()),
                     rounded(covering.ratio())));
     return lines;
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.internal.history;
 
-import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.Transaction;
 import dev.lockstep.history.transaction.Transaction.Step;
@@ -35,7 +35,7 @@ final class AnomalyLines {
         .forEach(transaction -> lines.add("    " + line(transaction, anomaly.sentences())));
     if (transactions.size() > MAX_TRANSACTIONS) {
       lines.add(
-          "    … and " + CommandOutput.number(transactions.size() - MAX_TRANSACTIONS) + " more.");
+          "    … and " + TextFormats.number(transactions.size() - MAX_TRANSACTIONS) + " more.");
     }
     List<String> cycle = cycle(anomaly);
     if (cycle.isEmpty()) {
@@ -89,7 +89,7 @@ final class AnomalyLines {
         + ", "
         + shown.size()
         + " of its "
-        + CommandOutput.number(steps.size())
+        + TextFormats.number(steps.size())
         + " steps";
   }
 

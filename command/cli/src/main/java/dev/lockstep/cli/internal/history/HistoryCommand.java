@@ -12,6 +12,7 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.Fault;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
@@ -32,6 +33,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -427,15 +429,11 @@ public final class HistoryCommand implements Callable<Integer> {
     output.line(
         report.name()
             + ": "
-            + output.style().verdict(report.verdict())
+            + Verdicts.text(output.style(), report.verdict())
             + output
                 .style()
                 .dim(
-                    " ("
-                        + report.figures()
-                        + ", "
-                        + CommandOutput.duration(report.elapsed())
-                        + ")"));
+                    " (" + report.figures() + ", " + TextFormats.duration(report.elapsed()) + ")"));
     report.lines().forEach(output::line);
     report
         .warnings()
@@ -470,7 +468,7 @@ public final class HistoryCommand implements Callable<Integer> {
     for (HistoryReport report : List.copyOf(reports)) {
       ObjectNode node = histories.addObject();
       node.put("file", report.name())
-          .put("verdict", CommandOutput.word(report.verdict()))
+          .put("verdict", TextFormats.word(report.verdict()))
           .put("seconds", report.elapsed().toMillis() / 1000.0);
       node.setAll(report.json());
     }

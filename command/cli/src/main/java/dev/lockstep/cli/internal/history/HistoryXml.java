@@ -2,11 +2,11 @@ package dev.lockstep.cli.internal.history;
 
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OutputFile;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.JUnitXml;
 import dev.lockstep.cli.internal.output.JUnitXml.Case;
 import dev.lockstep.cli.internal.output.JUnitXml.Problem;
 import dev.lockstep.cli.internal.output.JUnitXml.Suite;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,6 @@ final class HistoryXml {
     }
     String first = report.lines().isEmpty() ? "" : report.lines().getFirst().strip();
     return Optional.of(
-        new Problem(
-            verdict, CommandOutput.word(verdict), first, String.join("\n", report.lines())));
+        new Problem(verdict, TextFormats.word(verdict), first, String.join("\n", report.lines())));
   }
 }

@@ -3,8 +3,8 @@ package dev.lockstep.cli.internal.history;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
@@ -61,7 +61,7 @@ final class IsolationReport {
     ObjectNode verdicts = report.json.putObject("levels");
     levels
         .verdicts()
-        .forEach((level, verdict) -> verdicts.put(level.word(), CommandOutput.word(verdict)));
+        .forEach((level, verdict) -> verdicts.put(level.word(), TextFormats.word(verdict)));
     report.addAnomalies(anomaly -> "");
     report.addLevels("It may or may not be", levels.with(HistoryVerdict.INCONCLUSIVE));
     String best =
@@ -129,8 +129,8 @@ final class IsolationReport {
         "%s, %s, %s committed"
             .formatted(
                 question,
-                CommandOutput.count(found.transactions(), "transaction"),
-                CommandOutput.number(found.committed())),
+                TextFormats.count(found.transactions(), "transaction"),
+                TextFormats.number(found.committed())),
         lines,
         json,
         Optional.empty(),
@@ -145,7 +145,7 @@ final class IsolationReport {
             + " ("
             + otherName(anomaly.kind())
             + ")"
-            + (count > 1 ? ", the shortest of " + CommandOutput.number(count) : "")
+            + (count > 1 ? ", the shortest of " + TextFormats.number(count) : "")
             + (allowedBy.isEmpty() ? "" : ", which " + allowedBy + " allows")
             + ":");
     lines.addAll(AnomalyLines.of(anomaly));

@@ -3,8 +3,8 @@ package dev.lockstep.cli.internal.history;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.History;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
@@ -66,8 +66,8 @@ final class LinearizabilityFormatter {
   }
 
   static String figures(int operations, int objects) {
-    return CommandOutput.count(operations, "operation")
-        + (objects > 1 ? ", " + CommandOutput.number(objects) + " keys" : "");
+    return TextFormats.count(operations, "operation")
+        + (objects > 1 ? ", " + TextFormats.number(objects) + " keys" : "");
   }
 
   private static void explainUndecided(
@@ -79,7 +79,7 @@ final class LinearizabilityFormatter {
             + (keys.isEmpty()
                 ? ""
                 : " for "
-                    + (keys.size() == 1 ? "key " : CommandOutput.number(keys.size()) + " keys, ")
+                    + (keys.size() == 1 ? "key " : TextFormats.number(keys.size()) + " keys, ")
                     + joinFirst(keys, SHOWN_KEYS))
             + ": "
             + reason
@@ -106,7 +106,7 @@ final class LinearizabilityFormatter {
     } else if (failure.window().size() > 1) {
       lines.add(
           "    From any state that the object can have had, these "
-              + CommandOutput.number(failure.window().size())
+              + TextFormats.number(failure.window().size())
               + " operations have no order:");
     } else {
       lines.add(
@@ -115,7 +115,7 @@ final class LinearizabilityFormatter {
     }
     int omitted = Math.max(0, failure.window().size() - SHOWN_WINDOW);
     if (omitted > 0) {
-      lines.add("      … " + CommandOutput.number(omitted) + " before these");
+      lines.add("      … " + TextFormats.number(omitted) + " before these");
     }
     failure.window().stream()
         .skip(omitted)
@@ -160,7 +160,7 @@ final class LinearizabilityFormatter {
     } else if (states > 1) {
       lines.add(
           "    Where it would have to take effect, there are "
-              + CommandOutput.number(states)
+              + TextFormats.number(states)
               + (failure.allStates() ? " possible states:" : " possible states and more:"));
       failure.states().forEach(state -> lines.add("      " + Words.shorten(state)));
       if (states > failure.states().size()) {
@@ -170,7 +170,7 @@ final class LinearizabilityFormatter {
     int shown = Math.min(SHOWN_ORDER, failure.order().size());
     lines.add(
         "    The longest order that explains the rest has "
-            + CommandOutput.count(failure.order().size(), "operation")
+            + TextFormats.count(failure.order().size(), "operation")
             + (shown < failure.order().size()
                 ? "; its last " + shown + " are:"
                 : shown == 0 ? "." : ":"));

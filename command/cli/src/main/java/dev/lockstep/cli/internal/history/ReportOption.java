@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.Fault;
 import dev.lockstep.history.History;
 import dev.lockstep.report.internal.HtmlReportTemplate;
@@ -63,7 +64,7 @@ final class ReportOption {
     for (int i = 0; i < reports.size(); i++) {
       HistoryReport report = reports.get(i);
       ObjectNode entry = files.addObject().put("name", report.name());
-      entry.put("verdict", CommandOutput.word(report.verdict())).put("summary", report.figures());
+      entry.put("verdict", TextFormats.word(report.verdict())).put("summary", report.figures());
       if (i < drawn.size()) {
         entry.put("details", i);
       }

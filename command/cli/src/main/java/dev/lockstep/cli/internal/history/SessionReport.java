@@ -3,8 +3,8 @@ package dev.lockstep.cli.internal.history;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
@@ -68,9 +68,9 @@ final class SessionReport {
     return new HistoryReport(
         history.name(),
         VerdictRule.verdictOf(found.verdict()),
-        CommandOutput.count(found.operations(), "operation")
+        TextFormats.count(found.operations(), "operation")
             + ", "
-            + CommandOutput.number(found.processes())
+            + TextFormats.number(found.processes())
             + (found.processes() == 1 ? " process" : " processes"),
         lines,
         json,

@@ -3,8 +3,8 @@ package dev.lockstep.cli.internal.history;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.History;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.history.workload.Violation;
@@ -61,7 +61,7 @@ final class WorkloadReport {
 
   private static void addOmittedCount(long count, List<String> lines) {
     if (count > MAX_SHOWN) {
-      lines.add("  … and " + CommandOutput.number(count - MAX_SHOWN) + " more of this kind");
+      lines.add("  … and " + TextFormats.number(count - MAX_SHOWN) + " more of this kind");
     }
   }
 

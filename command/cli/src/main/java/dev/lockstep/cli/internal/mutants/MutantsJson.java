@@ -2,7 +2,7 @@ package dev.lockstep.cli.internal.mutants;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.mutants.KillLayer.Finding;
 import dev.lockstep.mutants.internal.MutantComparison;
 import dev.lockstep.mutation.MutationReport;
@@ -98,6 +98,6 @@ final class MutantsJson {
   }
 
   private static String word(Fate fate) {
-    return CommandOutput.word(fate).replace('_', '-');
+    return TextFormats.word(fate).replace('_', '-');
   }
 }

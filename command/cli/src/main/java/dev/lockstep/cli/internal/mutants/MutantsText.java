@@ -1,8 +1,9 @@
 package dev.lockstep.cli.internal.mutants;
 
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.TextTable;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.mutants.KillLayer.Finding;
 import dev.lockstep.mutants.internal.MutantComparison;
 import dev.lockstep.mutation.MutatedModule;
@@ -43,7 +44,7 @@ final class MutantsText {
           change.after().replaceAll("\\s+", " "));
     }
     output.table(0, table);
-    output.line(CommandOutput.number(mutants.size()) + " mutants");
+    output.line(TextFormats.number(mutants.size()) + " mutants");
   }
 
   /** Prints the report. */
@@ -57,8 +58,8 @@ final class MutantsText {
         "%s  %s mutants in %s"
             .formatted(
                 style.strong(name),
-                CommandOutput.number(report.results().size()),
-                CommandOutput.duration(report.elapsed())));
+                TextFormats.number(report.results().size()),
+                TextFormats.duration(report.elapsed())));
     output.line("");
     printControls(report);
     output.table(2, fates(report));
@@ -89,7 +90,7 @@ final class MutantsText {
           output.style().good("holds"),
           control.distinct(),
           control.total(),
-          CommandOutput.duration(control.elapsed()));
+          TextFormats.duration(control.elapsed()));
     }
     output.table(2, table);
     output.line("");
@@ -150,7 +151,7 @@ final class MutantsText {
         ? ""
         : property.alone().size() == 1
             ? property.alone().getFirst()
-            : CommandOutput.number(property.alone().size());
+            : TextFormats.number(property.alone().size());
   }
 
   private void printOperators(MutationReport report) {
@@ -197,7 +198,7 @@ final class MutantsText {
                   result.length().isPresent() ? String.valueOf(result.length().getAsInt()) : "",
                   result.model()));
       if (times) {
-        cells.add(CommandOutput.duration(result.elapsed()));
+        cells.add(TextFormats.duration(result.elapsed()));
       }
       if (!compared.isEmpty()) {
         cells.add(

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.internal.option;
 
 import dev.lockstep.cli.internal.error.InputException;
-import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 
 /**
  * Checks of the command-line options that several verbs share. A failed check is reported as a
@@ -31,7 +31,7 @@ public final class OptionChecks {
   public static void requireJobCount(String option, int jobs) throws InputException {
     if (jobs < 1 || jobs > MAX_JOBS) {
       throw InputException.of(
-          option + " must be between 1 and " + CommandOutput.number(MAX_JOBS) + ", not " + jobs);
+          option + " must be between 1 and " + TextFormats.number(MAX_JOBS) + ", not " + jobs);
     }
   }
 }

@@ -4,15 +4,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Spec;
  *
  * @see Mixin
  */
-public final class CommandOutput {
+public final class CommandOutput implements TextOutput {
 
   /** The format of the result. */
   enum Format {
@@ -124,7 +126,7 @@ public final class CommandOutput {
   /** Sets the value of {@code --format}, and returns whether it is the name of a format. */
   public boolean setFormat(String name) {
     format = name.equals("json") ? Format.JSON : Format.TEXT;
-    return name.equals(word(format));
+    return name.equals(TextFormats.word(format));
   }
 
   /** Returns whether the verb prints a JSON document instead of text. */
@@ -169,6 +171,7 @@ public final class CommandOutput {
   }
 
   /** Prints a line to standard output, and flushes it if the session is interactive. */
+  @Override
   public void line(String text) {
     if (isMuted()) {
       return;
@@ -180,6 +183,7 @@ public final class CommandOutput {
   }
 
   /** Prints a table to standard output. */
+  @Override
   public void table(int indent, TextTable table) {
     out().print(table.render(indent, style()));
   }
@@ -204,6 +208,7 @@ public final class CommandOutput {
   }
 
   /** Returns the colours to use on standard output. */
+  @Override
   public TextStyle style() {
     boolean coloured =
         switch (colour) {
@@ -220,6 +225,7 @@ public final class CommandOutput {
   }
 
   /** Returns the width that is available for text, in columns. */
+  @Override
   public int columns() {
     return terminal.columns();
   }
@@ -286,7 +292,7 @@ public final class CommandOutput {
    * verdict}; the verb adds its own.
    */
   public ObjectNode document(Verdict verdict) {
-    return document().put("verdict", word(verdict));
+    return document().put("verdict", TextFormats.word(verdict));
   }
 
   /** Returns the JSON document of a verb that gives no verdict. */
@@ -390,35 +396,5 @@ public final class CommandOutput {
     }
     saveFailures.forEach(failure -> note(verb.qualifiedName() + ": " + failure.text()));
     return saveFailures.isEmpty() || code != ExitCode.OK ? code : ExitCode.BAD_INPUT;
-  }
-
-  /** Returns the name of an enum constant in lower case, as it appears in results. */
-  public static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Returns {@code number} with thousands separators, the same in every locale. */
-  public static String number(long number) {
-    // String.format would load the data of all locales, which a short check would notice.
-    StringBuilder text = new StringBuilder().append(number);
-    for (int at = text.length() - 3; at > (number < 0 ? 1 : 0); at -= 3) {
-      text.insert(at, ',');
-    }
-    return text.toString();
-  }
-
-  /** Returns a number with a noun whose plural ends in s: {@code 1 path}, {@code 2,000 paths}. */
-  public static String count(long number, String noun) {
-    return number(number) + " " + noun + (number == 1 ? "" : "s");
-  }
-
-  /** Formats a duration, for example as {@code 0.4 s}, {@code 12 s} or {@code 3 min 5 s}. */
-  public static String duration(Duration duration) {
-    double seconds = duration.toMillis() / 1000.0;
-    if (seconds < 9.95) {
-      return String.format(Locale.ROOT, "%.1f s", seconds);
-    }
-    long whole = Math.round(seconds);
-    return whole < 60 ? whole + " s" : whole / 60 + " min " + whole % 60 + " s";
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -185,7 +186,7 @@ public final class PhaseTracker {
       output.print(document);
     } else {
       output.line(
-          (hasBadInput ? "not finished" : output.style().verdict(verdict()))
+          (hasBadInput ? "not finished" : Verdicts.text(output.style(), verdict()))
               + ": "
               + withCurrentPhase(cause));
     }

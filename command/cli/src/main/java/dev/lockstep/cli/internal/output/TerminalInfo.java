@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.output;
 
+import dev.lockstep.common.internal.text.TextOutput;
 import java.util.Map;
 
 /**
@@ -13,11 +14,11 @@ import java.util.Map;
  */
 public record TerminalInfo(boolean out, boolean err, boolean colour, int columns) {
 
-  private static final int DEFAULT_COLUMNS = 80;
   private static final int MIN_COLUMNS = 20;
 
   /** The value for output that goes to a file, a pipe or a test. */
-  public static final TerminalInfo NONE = new TerminalInfo(false, false, false, DEFAULT_COLUMNS);
+  public static final TerminalInfo NONE =
+      new TerminalInfo(false, false, false, TextOutput.DEFAULT_COLUMNS);
 
   /**
    * Returns the terminal that the launcher has detected.
@@ -40,6 +41,6 @@ public record TerminalInfo(boolean out, boolean err, boolean colour, int columns
   private static int columns(String text) {
     return text.matches("[0-9]{1,4}")
         ? Math.max(MIN_COLUMNS, Integer.parseInt(text))
-        : DEFAULT_COLUMNS;
+        : TextOutput.DEFAULT_COLUMNS;
   }
 }

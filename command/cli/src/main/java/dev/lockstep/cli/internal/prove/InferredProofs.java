@@ -6,10 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.cli.internal.output.TextStyle;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferenceRun;
 import dev.lockstep.prover.internal.run.ObligationRunner;
@@ -122,7 +123,7 @@ final class InferredProofs {
                       ? style.bad("violated")
                       : style.unsure("not proved"),
                   solving.seed(),
-                  CommandOutput.duration(result.elapsed())));
+                  TextFormats.duration(result.elapsed())));
     }
     if (!result.lemmas().isEmpty()) {
       boolean proved =

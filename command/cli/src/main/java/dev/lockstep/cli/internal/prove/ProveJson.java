@@ -3,9 +3,8 @@ package dev.lockstep.cli.internal.prove;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.ValueJson;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.infer.InferenceResult;
@@ -13,6 +12,7 @@ import dev.lockstep.prover.internal.infer.InferredLemma;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.run.OmittedTheorem;
 import dev.lockstep.prover.internal.run.ProofResult;
+import dev.lockstep.tlc.internal.output.ValueJson;
 
 /**
  * Converts the result of a proof to JSON, as described in {@code docs/reference/commands/prove.md}.
@@ -72,7 +72,7 @@ final class ProveJson {
     }
     node.put("text", omitted.statement().text())
         .put("place", omitted.statement().place().toString())
-        .put("cause", CommandOutput.word(omitted.cause()))
+        .put("cause", TextFormats.word(omitted.cause()))
         .put("reason", omitted.reason());
   }
 
@@ -85,7 +85,7 @@ final class ProveJson {
 
   private static void put(ObjectNode node, ProofResult.Open open) {
     Obligation obligation = open.obligation();
-    node.put("kind", CommandOutput.word(obligation.kind()))
+    node.put("kind", TextFormats.word(obligation.kind()))
         .put("subject", obligation.subject())
         .put("title", obligation.title())
         .put("place", obligation.place().toString());

@@ -1,8 +1,9 @@
 package dev.lockstep.cli.internal.prove;
 
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.infer.InferredLemma;
@@ -42,10 +43,10 @@ final class ProveText {
             .formatted(
                 style.strong(name),
                 verdict,
-                CommandOutput.number(result.proved()),
-                CommandOutput.count(result.obligations(), "obligation"),
+                TextFormats.number(result.proved()),
+                TextFormats.count(result.obligations(), "obligation"),
                 seed,
-                CommandOutput.duration(elapsed)));
+                TextFormats.duration(elapsed)));
     assessment.reason().ifPresent(reason -> output.line("  reason: " + reason));
     if (result.verdict() == Verdict.HOLDS || result.partlyProved()) {
       printSpec(result);
@@ -89,7 +90,7 @@ final class ProveText {
         + (result.reachableOnly().isEmpty()
             ? ""
             : ", with %s only for reachable states"
-                .formatted(CommandOutput.count(result.reachableOnly().size(), "lemma")));
+                .formatted(TextFormats.count(result.reachableOnly().size(), "lemma")));
   }
 
   /** Prints the result of the brief search for lemmas that follows a failed proof. */
@@ -131,7 +132,7 @@ final class ProveText {
             .collect(Collectors.joining(", "));
     output.line(
         "  model checked: "
-            + CommandOutput.count(check.states(), "state")
+            + TextFormats.count(check.states(), "state")
             + (check.complete() ? " (complete)" : " (bounded)")
             + (constants.isEmpty() ? "" : " with " + constants)
             + (check.replaced().isEmpty()

@@ -5,7 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextTable;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.raft.RaftClient;
 import dev.lockstep.raft.RaftStatus;
 import java.time.Duration;
@@ -89,7 +90,7 @@ final class StatusCommand implements Callable<Integer> {
           member.lag().orElse(0),
           member
               .sinceLastContact()
-              .map(time -> CommandOutput.duration(time) + " ago")
+              .map(time -> TextFormats.duration(time) + " ago")
               .orElse("never"),
           state.equals("ready") ? state : output.style().bad(state));
     }
@@ -148,7 +149,7 @@ final class StatusCommand implements Callable<Integer> {
   }
 
   private static String role(RaftStatus node) {
-    return node.isRemoved() ? "removed" : CommandOutput.word(node.role());
+    return node.isRemoved() ? "removed" : TextFormats.word(node.role());
   }
 
   private static String role(RaftStatus node, RaftStatus.Member member) {

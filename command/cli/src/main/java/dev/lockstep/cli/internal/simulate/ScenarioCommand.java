@@ -9,12 +9,13 @@ import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.UsageHints;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.TextTable;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.conformance.Bindings;
 import dev.lockstep.scenario.Played;
 import dev.lockstep.scenario.Player;
@@ -145,7 +146,7 @@ public final class ScenarioCommand implements Callable<Integer> {
         : List.of(
             "the file has no result to compare for %s, first at line %d; --write adds the results"
                 .formatted(
-                    CommandOutput.count(omitted.size(), "command"), omitted.getFirst().line()));
+                    TextFormats.count(omitted.size(), "command"), omitted.getFirst().line()));
   }
 
   /** Starts an interactive session, from the initial state or from the end of a scenario. */
@@ -271,7 +272,7 @@ public final class ScenarioCommand implements Callable<Integer> {
             .formatted(
                 style.strong(String.valueOf(scenario)),
                 assessment.toText(style),
-                CommandOutput.number(played.results().size())));
+                TextFormats.number(played.results().size())));
     WarningPrinter.print(output, "", assessment.warnings());
   }
 }

@@ -15,6 +15,7 @@ import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.conformance.SpecInvariants;
 import dev.lockstep.diagram.Roles;
 import dev.lockstep.mutants.MutantSet;
@@ -388,7 +389,7 @@ public final class SimulateCommand implements Callable<Integer> {
             number,
             all,
             "simulating: %s of %s runs"
-                .formatted(CommandOutput.number(number), CommandOutput.number(all)));
+                .formatted(TextFormats.number(number), TextFormats.number(all)));
       }
 
       @Override

@@ -1,8 +1,9 @@
 package dev.lockstep.cli.internal.simulate;
 
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.Drawing;
 import dev.lockstep.diagram.Roles;
@@ -116,8 +117,8 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
                 number(),
                 seed,
                 SimulationText.outcome(subject, result.outcome()),
-                CommandOutput.number(result.steps()),
-                CommandOutput.number(Math.round(result.micros() / 1000.0))));
+                TextFormats.number(result.steps()),
+                TextFormats.number(Math.round(result.micros() / 1000.0))));
     WarningPrinter.print(output, "", assessment.warnings());
     output.line("");
     lines(roles, output.columns()).forEach(output::line);

@@ -2,7 +2,7 @@ package dev.lockstep.cli.internal.simulate;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.simulation.Campaign;
 import dev.lockstep.simulation.RunResult;
 import dev.lockstep.simulation.Summary;
@@ -66,7 +66,7 @@ final class SimulationJson {
         .ifPresent(
             found -> {
               found.steps().forEach(step -> shortest.add(step.action().toString()));
-              node.put("ending", CommandOutput.word(found.ending()).replace('_', '-'));
+              node.put("ending", TextFormats.word(found.ending()).replace('_', '-'));
             });
   }
 }

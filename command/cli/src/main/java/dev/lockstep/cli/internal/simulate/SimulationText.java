@@ -2,10 +2,11 @@ package dev.lockstep.cli.internal.simulate;
 
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
-import dev.lockstep.cli.internal.output.TextTable;
-import dev.lockstep.cli.internal.output.WarningPrinter;
 import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
+import dev.lockstep.common.internal.text.TextTable;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.simulation.Disk;
@@ -55,9 +56,9 @@ final class SimulationText {
             .formatted(
                 style.strong(report.protocol()),
                 assessment.toText(style),
-                CommandOutput.count(summary.runs(), "run"),
+                TextFormats.count(summary.runs(), "run"),
                 report.campaign().seed(),
-                CommandOutput.number(summary.steps())));
+                TextFormats.number(summary.steps())));
     WarningPrinter.print(output, "", assessment.warnings());
     output.line("  outcomes  " + outcomes(report));
     output.line("  actions   " + coverage(report));
@@ -68,24 +69,24 @@ final class SimulationText {
     output.line(
         "  speed     %s steps a second, %s seconds of virtual time a second (%s)"
             .formatted(
-                CommandOutput.number(report.stepsPerSecond()),
-                CommandOutput.number(report.virtualSecondsPerSecond()),
-                CommandOutput.duration(report.elapsed())));
+                TextFormats.number(report.stepsPerSecond()),
+                TextFormats.number(report.virtualSecondsPerSecond()),
+                TextFormats.duration(report.elapsed())));
     showFaults(report);
     report.campaign().directory().ifPresent(directory -> showLogs(report, directory));
     if (report.notRun() > 0) {
       output.line(
           "  left out  %s of %s runs: it was interrupted"
               .formatted(
-                  CommandOutput.number(report.notRun()),
-                  CommandOutput.number(report.campaign().runs())));
+                  TextFormats.number(report.notRun()),
+                  TextFormats.number(report.campaign().runs())));
     }
     if (summary.unfinished() > 0) {
       output.line(
           "  stopped   %s runs at the limit of %s steps (--budget-steps)"
               .formatted(
-                  CommandOutput.number(summary.unfinished()),
-                  CommandOutput.number(report.campaign().simulation().maxSteps())));
+                  TextFormats.number(summary.unfinished()),
+                  TextFormats.number(report.campaign().simulation().maxSteps())));
     }
     summary.first().ifPresent(first -> showViolation(report, first));
   }
@@ -193,7 +194,7 @@ final class SimulationText {
     return subject.outcomes().stream()
         .map(
             word ->
-                CommandOutput.number(summary.outcomes().getOrDefault(word, 0L))
+                TextFormats.number(summary.outcomes().getOrDefault(word, 0L))
                     + " "
                     + outcome(subject, word))
         .collect(Collectors.joining(", "));
@@ -207,13 +208,13 @@ final class SimulationText {
 
   private static String counts(Map<String, Long> counts) {
     return counts.entrySet().stream()
-        .map(entry -> CommandOutput.number(entry.getValue()) + " " + entry.getKey())
+        .map(entry -> TextFormats.number(entry.getValue()) + " " + entry.getKey())
         .collect(Collectors.joining(", "));
   }
 
   private static String effects(Map<String, Long> counts) {
     return counts.entrySet().stream()
-        .map(entry -> entry.getKey() + ": " + CommandOutput.number(entry.getValue()))
+        .map(entry -> entry.getKey() + ": " + TextFormats.number(entry.getValue()))
         .collect(Collectors.joining(", "));
   }
 

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.internal.simulate;
 
-import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.scenario.Choice;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,6 +7,7 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.corpus.RunReport;
@@ -233,8 +234,7 @@ final class AnalysisOptions {
                       (tried, left) ->
                           progress.show(
                               "shrinking: %s tried, %s events left"
-                                  .formatted(
-                                      CommandOutput.number(tried), CommandOutput.number(left))));
+                                  .formatted(TextFormats.number(tried), TextFormats.number(left))));
               found.add(shrinker.shrink(done.name(), header, events));
             }
           });

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.internal.validate;
 
-import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.evidence.Causes;
 import dev.lockstep.evidence.Fact;

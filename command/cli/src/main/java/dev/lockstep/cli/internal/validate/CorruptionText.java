@@ -3,7 +3,8 @@ package dev.lockstep.cli.internal.validate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextTable;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.evidence.CorruptionReport;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,7 @@ final class CorruptionText {
             + ": "
             + share(total, "none")
             + " of "
-            + CommandOutput.number(total.decided())
+            + TextFormats.number(total.decided())
             + " rejected (seed "
             + seed
             + ")");
@@ -45,16 +46,16 @@ final class CorruptionText {
     for (CorruptionReport.Tally tally : report.kinds()) {
       table.row(
           tally.kind(),
-          CommandOutput.number(tally.decided()),
-          CommandOutput.number(tally.rejected()),
-          CommandOutput.number(tally.survived()),
+          TextFormats.number(tally.decided()),
+          TextFormats.number(tally.rejected()),
+          TextFormats.number(tally.survived()),
           share(tally, "-"));
     }
     output.table(2, table);
     if (total.inconclusive() > 0) {
       output.line(
           "  a budget ran out for "
-              + CommandOutput.number(total.inconclusive())
+              + TextFormats.number(total.inconclusive())
               + " more, or the spec cannot judge them");
     }
     List<CorruptionReport.Spot> unnoticed = report.unnoticed();
@@ -69,8 +70,8 @@ final class CorruptionText {
                           .formatted(
                               spot.kind(),
                               spot.subject(),
-                              CommandOutput.number(spot.survived()),
-                              CommandOutput.number(spot.tried()))));
+                              TextFormats.number(spot.survived()),
+                              TextFormats.number(spot.tried()))));
       output.line("  Survivors:");
       report.survivors().stream()
           .limit(MAX_SURVIVORS)
@@ -86,7 +87,7 @@ final class CorruptionText {
       if (report.survivors().size() > MAX_SURVIVORS) {
         output.line(
             "    and "
-                + CommandOutput.number(report.survivors().size() - MAX_SURVIVORS)
+                + TextFormats.number(report.survivors().size() - MAX_SURVIVORS)
                 + " more (--format json has all)");
       }
     }

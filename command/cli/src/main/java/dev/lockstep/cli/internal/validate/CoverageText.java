@@ -3,7 +3,8 @@ package dev.lockstep.cli.internal.validate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextTable;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.evidence.CoverageReport;
 import dev.lockstep.tlc.Part;
 import java.util.List;
@@ -30,15 +31,15 @@ final class CoverageText {
     output.line(
         output.style().strong("Coverage")
             + " of "
-            + CommandOutput.number(report.runs())
+            + TextFormats.number(report.runs())
             + (report.runs() == 1 ? " run that holds" : " runs that hold"));
     TextTable table = new TextTable("action", "steps", "logs", "parts");
     for (CoverageReport.Action action : report.actions()) {
       long exercised = action.parts().stream().filter(part -> part.steps() > 0).count();
       table.row(
           action.name(),
-          CommandOutput.number(action.steps()),
-          CommandOutput.number(action.logs().size()),
+          TextFormats.number(action.steps()),
+          TextFormats.number(action.logs().size()),
           exercised + " of " + action.parts().size());
     }
     output.table(2, table);
@@ -66,10 +67,10 @@ final class CoverageText {
     for (CoverageReport.States states : report.states()) {
       output.line(
           "  "
-              + CommandOutput.number(states.reached())
+              + TextFormats.number(states.reached())
               + " distinct states reached"
               + (states.all().isPresent()
-                  ? " of " + CommandOutput.number(states.all().getAsLong())
+                  ? " of " + TextFormats.number(states.all().getAsLong())
                   : "")
               + (report.states().size() > 1 ? " with " + states.constants() : ""));
     }
@@ -84,7 +85,7 @@ final class CoverageText {
         "  "
             + (report.cover().smallest() ? "the fewest logs that cover" : "few logs that cover")
             + " as much as all "
-            + CommandOutput.number(report.logs().size())
+            + TextFormats.number(report.logs().size())
             + ": "
             + String.join(", ", logs.subList(0, Math.min(logs.size(), MAX_LOGS)))
             + (logs.size() > MAX_LOGS ? " and " + (logs.size() - MAX_LOGS) + " more" : ""));

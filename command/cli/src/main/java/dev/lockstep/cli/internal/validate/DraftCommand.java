@@ -8,7 +8,7 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.WarningPrinter;
+import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.draft.internal.Drafter;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.RunSpecs;

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.internal.validate;
 
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.ActionCall;

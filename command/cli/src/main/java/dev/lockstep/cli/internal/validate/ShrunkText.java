@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.validate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.evidence.Shrunk;
 import dev.lockstep.trace.TraceEvent;
@@ -37,8 +38,8 @@ final class ShrunkText {
         "%s from %s to %s events: %s is rejected for the same reason"
             .formatted(
                 output.style().strong("Shrunk"),
-                CommandOutput.number(run.before()),
-                CommandOutput.number(run.events().size()),
+                TextFormats.number(run.before()),
+                TextFormats.number(run.events().size()),
                 file));
     output.line(
         "  It is in trace format v1 with the spec's names: validate it without --mapping and"
@@ -46,7 +47,7 @@ final class ShrunkText {
     // Show the end of a long run, because the violation is there.
     int earlier = Math.max(0, run.events().size() - MAX_EVENTS);
     if (earlier > 0) {
-      output.line("  " + CommandOutput.number(earlier) + " earlier, and then:");
+      output.line("  " + TextFormats.number(earlier) + " earlier, and then:");
     }
     for (TraceEvent event : run.events().subList(earlier, run.events().size())) {
       String start = "  line " + event.line() + ": ";

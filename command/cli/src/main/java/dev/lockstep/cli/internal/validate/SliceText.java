@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.validate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.evidence.Fact;
 import dev.lockstep.evidence.Slice;
@@ -42,9 +43,9 @@ final class SliceText {
         "%s%s of %s%s led to the violation"
             .formatted(
                 title,
-                CommandOutput.number(slice.events().size()),
-                CommandOutput.count(slice.before(), "event"),
-                hidden == 0 ? "" : " and " + CommandOutput.count(hidden, "hidden step")));
+                TextFormats.number(slice.events().size()),
+                TextFormats.count(slice.before(), "event"),
+                hidden == 0 ? "" : " and " + TextFormats.count(hidden, "hidden step")));
     printSteps();
     output.line("  " + causesHeading());
     for (Slice.Cause cause : first(slice.causes(), MAX_CAUSES)) {
@@ -72,8 +73,7 @@ final class SliceText {
     int next = 0;
     for (int index : shown) {
       if (index > next) {
-        output.line(
-            "  … " + CommandOutput.count(index - next, "step") + ", listed by --format json");
+        output.line("  … " + TextFormats.count(index - next, "step") + ", listed by --format json");
       }
       next = index + 1;
       Slice.Step step = slice.steps().get(index);
@@ -92,7 +92,7 @@ final class SliceText {
 
   private void printRest(int more) {
     if (more > 0) {
-      output.line("      and " + CommandOutput.number(more) + " more");
+      output.line("      and " + TextFormats.number(more) + " more");
     }
   }
 
@@ -173,7 +173,7 @@ final class SliceText {
     return facts
         .addObject()
         .put("place", fact.place())
-        .put("relation", CommandOutput.word(fact.relation()))
+        .put("relation", TextFormats.word(fact.relation()))
         .put("value", fact.value());
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.corpus.RunReport;
@@ -139,9 +140,9 @@ final class TlcAnalysis {
           "%s: Lockstep says %s after %d events, stock TLC says %s after %d. One of them is wrong:"
                   .formatted(
                       name,
-                      CommandOutput.word(expected),
+                      TextFormats.word(expected),
                       ours.matched(),
-                      CommandOutput.word(theirs.verdict()),
+                      TextFormats.word(theirs.verdict()),
                       theirs.matched())
               + " please report it, with the folder that --emit keeps");
     }
@@ -150,7 +151,7 @@ final class TlcAnalysis {
           .get()
           .addObject()
           .put("run", name)
-          .put("verdict", CommandOutput.word(theirs.verdict()))
+          .put("verdict", TextFormats.word(theirs.verdict()))
           .put("matched", theirs.matched())
           .put("module", theirs.emission().module());
       return;
@@ -160,7 +161,7 @@ final class TlcAnalysis {
             .formatted(
                 name,
                 describe(ours, theirs.verdict()),
-                CommandOutput.number(theirs.matched()),
+                TextFormats.number(theirs.matched()),
                 theirs.reason().map(reason -> "; " + reason).orElse("")));
   }
 
@@ -203,7 +204,7 @@ final class TlcAnalysis {
       return "agrees that the run is a behaviour, and does not check invariants";
     }
     return (ours.verdict() == Verdict.INCONCLUSIVE ? "says " : "agrees: ")
-        + CommandOutput.word(theirs);
+        + TextFormats.word(theirs);
   }
 
   /**

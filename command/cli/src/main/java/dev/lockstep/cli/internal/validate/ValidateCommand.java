@@ -12,6 +12,7 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.corpus.Corpus;
 import dev.lockstep.corpus.LogFiles;
 import dev.lockstep.corpus.LogReport;
@@ -25,6 +26,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.Explanation;
@@ -384,10 +386,7 @@ public final class ValidateCommand implements Callable<Integer> {
             progress.show(
                 reports.size(),
                 logs,
-                CommandOutput.number(reports.size())
-                    + " of "
-                    + CommandOutput.number(logs)
-                    + " logs");
+                TextFormats.number(reports.size()) + " of " + TextFormats.number(logs) + " logs");
             output.phases().end();
           });
     }
@@ -474,7 +473,8 @@ public final class ValidateCommand implements Callable<Integer> {
               .explain(log.toString(), input.log(log, names), run, event);
       Optional<Activity.Exhausted> exhausted = activity.provisional(Activity.Exhausted.class);
       if (explanations.isEmpty() && exhausted.isPresent()) {
-        output.line(output.style().verdict(Verdict.INCONCLUSIVE) + ": " + exhausted.get().reason());
+        output.line(
+            Verdicts.text(output.style(), Verdict.INCONCLUSIVE) + ": " + exhausted.get().reason());
         return ExitCode.INCONCLUSIVE;
       }
       if (explanations.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.lockstep.cli.internal.validate;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.RunReport;
 import dev.lockstep.evidence.Causes;
@@ -49,7 +49,7 @@ final class ValidationJson {
   /** Returns the part of the document about one log. */
   private static ObjectNode file(LogReport report, CauseSearch causes) {
     ObjectNode node = object().put("file", report.name());
-    report.verdict().ifPresent(verdict -> node.put("verdict", CommandOutput.word(verdict)));
+    report.verdict().ifPresent(verdict -> node.put("verdict", TextFormats.word(verdict)));
     ArrayNode runs = node.putArray("runs");
     report.runs().forEach(run -> runs.add(run(run, causes.of(report.name(), run))));
     report.error().ifPresent(error -> node.set("error", error(error)));
@@ -77,14 +77,14 @@ final class ValidationJson {
         object()
             .put("run", run.number())
             .put("line", run.header().line())
-            .put("verdict", CommandOutput.word(validation.verdict()))
+            .put("verdict", TextFormats.word(validation.verdict()))
             .put("matched", validation.matched())
             .put("states", validation.stateCount())
             .put("peakStates", validation.peakStates())
             .put("examined", validation.examined())
             .put("seconds", validation.elapsed().toMillis() / 1000.0);
     validation.exhausted().ifPresent(budget -> node.put("budget", budget));
-    run.order().ifPresent(order -> node.put("order", CommandOutput.word(order)));
+    run.order().ifPresent(order -> node.put("order", TextFormats.word(order)));
     validation.stopped().ifPresent(stop -> stopped(node, stop));
     causes.ifPresent(found -> node.set("causes", CauseJson.of(found, ActionCall::toString)));
     validation.furthest().ifPresent(stop -> stopped(node.putObject("furthest"), stop));

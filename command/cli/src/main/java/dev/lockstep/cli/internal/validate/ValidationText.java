@@ -1,7 +1,8 @@
 package dev.lockstep.cli.internal.validate;
 
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.RunReport;
 import dev.lockstep.diagram.StepNames;
@@ -14,6 +15,7 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -142,7 +144,10 @@ final class ValidationText {
   private void print(String name, RunReport run, Optional<Causes> causes) {
     Validation validation = run.validation();
     lines.accept(
-        name + ": " + style.verdict(validation.verdict()) + style.dim(" (" + figures(run) + ")"));
+        name
+            + ": "
+            + Verdicts.text(style, validation.verdict())
+            + style.dim(" (" + figures(run) + ")"));
     validation.exhausted().ifPresent(budget -> lines.accept("  " + budget));
     List<String> causeLines =
         causes
@@ -160,10 +165,10 @@ final class ValidationText {
 
   private static String figures(RunReport run) {
     Validation validation = run.validation();
-    return CommandOutput.count(validation.matched(), "event")
+    return TextFormats.count(validation.matched(), "event")
         + (validation.verdict() == Verdict.HOLDS ? ", " : " matched, ")
         + run.order().map(order -> "ordered by " + order.words() + ", ").orElse("")
-        + CommandOutput.duration(validation.elapsed());
+        + TextFormats.duration(validation.elapsed());
   }
 
   private void print(
@@ -230,7 +235,7 @@ final class ValidationText {
         .forEach(
             (log, count) -> {
               if (count > 0) {
-                some.add(CommandOutput.number(count) + " of " + log);
+                some.add(TextFormats.number(count) + " of " + log);
               } else {
                 none.add(log);
               }

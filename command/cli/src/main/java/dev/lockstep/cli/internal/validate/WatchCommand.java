@@ -8,6 +8,7 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.corpus.RunReport;
@@ -118,7 +119,7 @@ public final class WatchCommand implements Callable<Integer> {
               progress.show(
                   name
                       + ": "
-                      + CommandOutput.number(matched.get())
+                      + TextFormats.number(matched.get())
                       + " events match so far; waiting");
       // A run may last for days, so it has a time limit only if the user gives one.
       SearchOptions options =
@@ -135,7 +136,7 @@ public final class WatchCommand implements Callable<Integer> {
                   events -> {
                     matched.set(events);
                     if (events % 1000 == 0) {
-                      progress.show(name + ": " + CommandOutput.number(events) + " events match");
+                      progress.show(name + ": " + TextFormats.number(events) + " events match");
                     }
                   });
       LogValidator validator = new LogValidator(specs, names, options).reportingSpecErrors();

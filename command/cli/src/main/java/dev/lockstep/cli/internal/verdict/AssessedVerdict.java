@@ -1,9 +1,10 @@
 package dev.lockstep.cli.internal.verdict;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,12 +24,12 @@ public record AssessedVerdict(Verdict verdict, Optional<String> reason, List<Str
 
   /** Returns the verdict as text, followed by the reason if there is one. */
   public String toText(TextStyle style) {
-    return style.verdict(verdict) + reason.map(text -> ": " + text).orElse("");
+    return Verdicts.text(style, verdict) + reason.map(text -> ": " + text).orElse("");
   }
 
   /** Sets the members {@code verdict} and {@code warnings}, and {@code reason} if there is one. */
   public ObjectNode addTo(ObjectNode json) {
-    json.put("verdict", CommandOutput.word(verdict));
+    json.put("verdict", TextFormats.word(verdict));
     warnings.forEach(json.putArray("warnings")::add);
     reason.ifPresent(text -> json.put("reason", text));
     return json;

@@ -6,6 +6,7 @@ import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.shutdown.SignalListener;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Tlc;
 import java.io.File;
@@ -128,10 +129,10 @@ public final class WarmCommand implements Callable<Integer> {
       declined.forEach(document.putObject("declined")::put);
       output.print(document);
     } else {
-      output.note("lockstep warm: did " + CommandOutput.count(answered, "validation"));
+      output.note("lockstep warm: did " + TextFormats.count(answered, "validation"));
       declined.forEach(
           (reason, count) ->
-              output.note("  declined " + CommandOutput.number(count) + ", because " + reason));
+              output.note("  declined " + TextFormats.number(count) + ", because " + reason));
     }
   }
 }

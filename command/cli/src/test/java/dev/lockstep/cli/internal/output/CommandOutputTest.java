@@ -2,6 +2,7 @@ package dev.lockstep.cli.internal.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.common.internal.text.TextFormats;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,13 +21,13 @@ class CommandOutputTest {
     "185000, 3 min 5 s"
   })
   void durations_are_rounded_to_readable_units(long millis, String text) {
-    assertThat(CommandOutput.duration(Duration.ofMillis(millis))).isEqualTo(text);
+    assertThat(TextFormats.duration(Duration.ofMillis(millis))).isEqualTo(text);
   }
 
   @Test
   void numbers_have_thousands_separators() {
-    assertThat(CommandOutput.number(8013025)).isEqualTo("8,013,025");
-    assertThat(CommandOutput.number(94)).isEqualTo("94");
-    assertThat(CommandOutput.number(-123_000)).isEqualTo("-123,000");
+    assertThat(TextFormats.number(8013025)).isEqualTo("8,013,025");
+    assertThat(TextFormats.number(94)).isEqualTo("94");
+    assertThat(TextFormats.number(-123_000)).isEqualTo("-123,000");
   }
 }

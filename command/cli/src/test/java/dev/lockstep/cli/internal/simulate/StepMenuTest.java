@@ -2,7 +2,7 @@ package dev.lockstep.cli.internal.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.internal.output.TextStyle;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.scenario.Choice;
 import java.util.ArrayList;
 import java.util.List;

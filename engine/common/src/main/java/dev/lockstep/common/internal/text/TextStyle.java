@@ -1,6 +1,4 @@
-package dev.lockstep.cli.internal.output;
-
-import dev.lockstep.tlc.Verdict;
+package dev.lockstep.common.internal.text;
 
 /** Adds ANSI colours to text for a terminal, or leaves the text plain. */
 public enum TextStyle {
@@ -32,25 +30,6 @@ public enum TextStyle {
   /** Styles secondary information, dimmed. */
   public String dim(String text) {
     return with("2", text);
-  }
-
-  /** Returns the verdict as a lower-case word in its colour. */
-  public String verdict(Verdict verdict) {
-    String word = CommandOutput.word(verdict);
-    return switch (verdict) {
-      case HOLDS -> good(word);
-      case VIOLATED -> bad(word);
-      case INCONCLUSIVE -> unsure(word);
-    };
-  }
-
-  /** Returns the sign that stands for a verdict in a table, in the colour of the verdict. */
-  public String mark(Verdict verdict) {
-    return switch (verdict) {
-      case HOLDS -> good("✓");
-      case VIOLATED -> bad("✗");
-      case INCONCLUSIVE -> unsure("?");
-    };
   }
 
   private String with(String code, String text) {

@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.output;
+package dev.lockstep.tlc.internal.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;

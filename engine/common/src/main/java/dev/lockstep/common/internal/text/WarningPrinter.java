@@ -1,9 +1,9 @@
-package dev.lockstep.cli.internal.output;
+package dev.lockstep.common.internal.text;
 
 import java.util.List;
 import java.util.Locale;
 
-/** Prints warnings in the format that all subcommands use. */
+/** Prints warnings in the format that all results use. */
 public final class WarningPrinter {
 
   private WarningPrinter() {}
@@ -14,7 +14,7 @@ public final class WarningPrinter {
    * @param about a prefix that names the subject of the warnings and ends with a colon, or an empty
    *     string
    */
-  public static void print(CommandOutput output, String about, List<String> warnings) {
+  public static void print(TextOutput output, String about, List<String> warnings) {
     for (String warning : warnings) {
       output.line("  " + about + output.style().unsure("warning") + ": " + escaped(warning));
     }

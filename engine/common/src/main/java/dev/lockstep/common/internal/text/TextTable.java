@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.output;
+package dev.lockstep.common.internal.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class TextTable {
   /** Formats integers with thousands separators, and other cells with {@code toString}. */
   private static String text(Object cell) {
     return cell instanceof Long || cell instanceof Integer
-        ? CommandOutput.number(((Number) cell).longValue())
+        ? TextFormats.number(((Number) cell).longValue())
         : cell.toString();
   }
 

@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.output;
+package dev.lockstep.common.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
