@@ -93,6 +93,8 @@
     <pcollections.version>5.0.0</pcollections.version>
     <h2.version>2.3.232</h2.version>
     <postgresql.version>42.7.13</postgresql.version>
+    <sqlite.version>3.54.1.0</sqlite.version>
+    <spring.version>7.0.11</spring.version>
     <micrometer.version>1.18.0</micrometer.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <netty.version>4.2.21.Final</netty.version>
@@ -170,9 +172,9 @@
       Options of the test JVMs. TLC stores fingerprints off the heap with sun.misc.Unsafe. JDK 24 and newer warn about that
       unless an option allows it, and JDK 21 must ignore that option. The JIT compiler compiles each copy of TLC's classes
       separately, so its optimizing tier costs most tests more time than it saves. Without that tier, the default code cache is
-      only 48 MB.
+      only 48 MB. SQLite's driver loads a native library.
     -->
-    <argLine>-Xms768m -Xmx3g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UseSerialGC ${tests.jit} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off --sun-misc-unsafe-memory-access=allow</argLine>
+    <argLine>-Xms768m -Xmx3g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UseSerialGC ${tests.jit} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- The profile coverage sets this to the option that starts the JaCoCo agent. -->
     <tests.agent/>
@@ -451,6 +453,16 @@
         <groupId>com.zaxxer</groupId>
         <artifactId>HikariCP</artifactId>
         <version>${hikaricp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-jdbc</artifactId>
+        <version>${spring.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pitest</groupId>
