@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a check notices a SYMMETRY or a VIEW that merges states which behave differently. */
@@ -61,6 +62,8 @@ class ReductionGuardTest {
       Shallow == TLCGet("level") < 5
       Brief == TLCGet("distinct") < 50
       Grow == past' = Append(past, n) /\\ UNCHANGED <<in, n>>
+      Spill == Grow /\\ Assert(Len(past) < 3, "Overflow when computing a buffer overflow")
+      Double == past' = <<IF past = <<>> THEN 1 ELSE 2 * past[1]>> /\\ UNCHANGED <<in, n>>
       Modest == Assert(Len(past) < 400, "a property of all pairs would take long now")
       """;
 
@@ -170,6 +173,14 @@ class ReductionGuardTest {
 
     assertThat(result.verdict()).as(description).isEqualTo(Verdict.HOLDS);
     assertThat(result.warnings()).as(description).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"AUTO", "TLC"})
+  void an_assertion_is_not_taken_for_the_overflow_of_a_history(Engine engine) throws Exception {
+    assertThat(check("INIT Init NEXT Spill VIEW Visible", engine).verdict())
+        .isEqualTo(Verdict.VIOLATED);
+    assertThat(check("INIT Init NEXT Double VIEW Visible", engine).warnings()).isEmpty();
   }
 
   @Test

@@ -11,11 +11,17 @@ public final class EvaluationException extends RuntimeException {
 
   private static volatile @Nullable Runnable timeLimit;
 
-  private final boolean isUnsupported;
+  private enum Kind {
+    ERROR,
+    INTEGER_OVERFLOW,
+    UNSUPPORTED
+  }
 
-  private EvaluationException(String message, boolean isUnsupported) {
+  private final Kind kind;
+
+  private EvaluationException(String message, Kind kind) {
     super(message, null, false, false);
-    this.isUnsupported = isUnsupported;
+    this.kind = kind;
   }
 
   /**
@@ -23,12 +29,16 @@ public final class EvaluationException extends RuntimeException {
    * still compute a value.
    */
   public static EvaluationException error(String message) {
-    return new EvaluationException(message, false);
+    return new EvaluationException(message, Kind.ERROR);
+  }
+
+  static EvaluationException integerOverflow() {
+    return new EvaluationException("an integer overflows", Kind.INTEGER_OVERFLOW);
   }
 
   /** Returns an exception for a construct or a size that only TLC supports. */
   public static EvaluationException unsupported(String message) {
-    return new EvaluationException(message, true);
+    return new EvaluationException(message, Kind.UNSUPPORTED);
   }
 
   /** Aborts the current evaluation if the thread was interrupted or has exceeded its time limit. */
@@ -51,6 +61,10 @@ public final class EvaluationException extends RuntimeException {
   }
 
   public boolean isUnsupported() {
-    return isUnsupported;
+    return kind == Kind.UNSUPPORTED;
+  }
+
+  public boolean isIntegerOverflow() {
+    return kind == Kind.INTEGER_OVERFLOW;
   }
 }

@@ -7,7 +7,7 @@ public final class Integers {
 
   public static Value exact(long number) {
     if (number != (int) number) {
-      throw EvaluationException.error("an integer overflows");
+      throw EvaluationException.integerOverflow();
     }
     return Value.of((int) number);
   }

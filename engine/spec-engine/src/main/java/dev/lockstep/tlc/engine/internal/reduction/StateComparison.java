@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.reduction.StateSpace.Step;
 import dev.lockstep.tlc.internal.EngineErrors;
@@ -158,10 +160,16 @@ final class StateComparison<S> {
       throwIfCancelled();
       String reason = EvaluationFailure.toSingleLine(String.valueOf(e.getMessage()));
       // A history variable may grow until something overflows, which is not a fault of the view.
-      return hasView && reason.contains("verflow")
+      return hasView && isIntegerOverflow(e)
           ? skipped()
           : faulty("the steps", "an expression fails only in the first (" + reason + ")");
     }
+  }
+
+  private static boolean isIntegerOverflow(RuntimeException failure) {
+    return failure instanceof EvaluationException compiled
+        ? compiled.isIntegerOverflow()
+        : TlcErrors.isIntegerOverflow(failure);
   }
 
   private Evaluation<S> skipped() {
