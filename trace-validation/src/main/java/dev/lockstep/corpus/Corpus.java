@@ -11,7 +11,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Validates many logs in parallel, and delivers their reports in the order of the logs. */
+/**
+ * Validates many logs in parallel, and delivers their reports in the order of the logs.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class Corpus {
 
   /**

@@ -99,6 +99,8 @@ public final class LogValidator {
    * run, instead of throwing {@link SpecException}. The error appears in {@link LogReport#errors},
    * and the failed run has no {@link RunReport}. An error that would occur in every run is still
    * thrown.
+   *
+   * @hidden only kept for compatibility
    */
   public LogValidator reportingSpecErrors() {
     return new LogValidator(specs, mapping, options, coverage, /* reportsSpecErrors= */ true);

@@ -18,6 +18,7 @@ import java.util.SortedMap;
  * @param lost the messages that leave the network without being received in this step
  * @param copied the messages that the network duplicates
  * @param sent the messages that the step adds to the network, listed once for each added copy
+ * @hidden only kept for compatibility
  */
 public record Exchange(
     List<RecordOf> received, List<RecordOf> lost, List<RecordOf> copied, List<RecordOf> sent) {

@@ -7,5 +7,6 @@ package dev.lockstep.diagram;
  * @param after the number of steps taken before the fault
  * @param node the process that the fault affects, or the name of whatever else it affects
  * @param text a short description of the fault
+ * @hidden only kept for compatibility
  */
 public record Mishap(int after, String node, String text) {}

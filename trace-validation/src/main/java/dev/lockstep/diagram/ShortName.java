@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * An ellipsis marks the omitted parts.
  *
  * @see StepNames
+ * @hidden only kept for compatibility
  */
 public final class ShortName {
 

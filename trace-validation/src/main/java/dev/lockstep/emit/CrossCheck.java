@@ -18,6 +18,8 @@ import java.util.Optional;
  * that module with unmodified TLC. The only code that this class shares with {@code Validator} is
  * the code that reads the log and the spec's text. This class is thread-safe if each thread uses
  * its own directory.
+ *
+ * @hidden only kept for compatibility
  */
 public final class CrossCheck {
 

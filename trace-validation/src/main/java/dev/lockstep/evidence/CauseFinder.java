@@ -19,6 +19,8 @@ import java.util.Optional;
  * that {@link #options} returns, or with any options that keep paths. Then pass the result to
  * {@link #find}. After that call, the finder can be used for the next run. The finder forgets early
  * steps if memory runs short. This class is not thread-safe.
+ *
+ * @hidden only kept for compatibility
  */
 public final class CauseFinder {
 

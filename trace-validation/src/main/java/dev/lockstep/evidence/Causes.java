@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param steps the selected steps, in the order in which they are taken
  * @param complete whether the run was searched back as far as necessary. This is false if memory or
  *     time ran short, in which case earlier steps may be missing
+ * @hidden only kept for compatibility
  */
 public record Causes(List<Step> steps, boolean complete) {
 

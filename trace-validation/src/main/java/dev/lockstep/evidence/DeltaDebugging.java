@@ -9,6 +9,7 @@ import java.util.Optional;
  * 1-minimal: no single element can be removed from it.
  *
  * @see "A. Zeller, R. Hildebrandt: Simplifying and Isolating Failure-Inducing Input, 2002"
+ * @hidden only kept for compatibility
  */
 public final class DeltaDebugging {
 

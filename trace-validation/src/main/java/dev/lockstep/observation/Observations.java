@@ -26,7 +26,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the values in a log with the states and steps of a spec. This class is thread-safe. */
+/**
+ * Compares the values in a log with the states and steps of a spec. This class is thread-safe.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class Observations {
 
   private static final int COMPARISONS_PER_ESTIMATE = 32;

@@ -16,7 +16,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Matches values of a spec against patterns. This class is thread-safe. */
+/**
+ * Matches values of a spec against patterns. This class is thread-safe.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class Patterns {
 
   private Patterns() {}

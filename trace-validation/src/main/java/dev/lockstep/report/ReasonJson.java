@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 /**
  * Converts the reason for rejecting a run to JSON. The format is described in {@code
  * docs/reference/commands/validate.md}.
+ *
+ * @hidden only kept for compatibility
  */
 public final class ReasonJson {
 

@@ -11,6 +11,8 @@ import java.util.Optional;
 /**
  * The {@code Schedule} (order of events) for a single log, in which the events occur in the order
  * of their lines. This class buffers the events that a caller may request again.
+ *
+ * @hidden only kept for compatibility
  */
 public final class Line implements Schedule {
 

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param witnessOnly whether the search stopped at the first behaviour that agrees with all events
  * @param exchangeable the names that were treated as interchangeable. Each search node also
  *     represents the nodes that differ from it only by a permutation of these names.
+ * @hidden only kept for compatibility
  */
 public record Outcome(
     Ending ending,

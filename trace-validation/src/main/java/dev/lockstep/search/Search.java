@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only a breadth-first sweep or an exhaustive depth-first search can conclude that no behaviour
  * agrees with the events.
+ *
+ * @hidden only kept for compatibility
  */
 public final class Search {
 

@@ -8,5 +8,6 @@ import dev.lockstep.tlc.SpecState;
  *
  * @param state the canonical state
  * @param permutation the permutation that maps the original state to the canonical one
+ * @hidden only kept for compatibility
  */
 public record Canonical(SpecState state, Permutation permutation) {}

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The reading methods have a parameter {@code what}, which is the name to use for the value in
  * error messages.
+ *
+ * @hidden only kept for compatibility
  */
 public final class JsonLine implements AutoCloseable {
 

@@ -19,6 +19,8 @@ import java.util.Optional;
 /**
  * Reads text in the forms in which programs and people save it: in UTF-8 with or without a
  * byte-order mark, in UTF-16, or compressed with gzip. The form is detected from the first bytes.
+ *
+ * @hidden only kept for compatibility
  */
 public final class SavedText {
 

@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>This class is not thread-safe. Several instances may write the same path concurrently, and the
  * last one to finish wins.
+ *
+ * @hidden only kept for compatibility
  */
 public final class WholeFile implements Closeable {
 

@@ -3,7 +3,11 @@ package dev.lockstep.validation;
 import dev.lockstep.observation.Difference;
 import java.util.regex.Pattern;
 
-/** Suggests what the user can do about a rejected run. */
+/**
+ * Suggests what the user can do about a rejected run.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class Advice {
 
   private static final String TYPES =

@@ -45,6 +45,16 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
   private static final String INDENT = "  ";
   private static final String EXTENSIBLE = "extensible";
   private static final String REQUIRES = "requires ";
+  private static final String FOR_USERS = "for users";
+  private static final String ONLY_KEPT = "only kept";
+  private static final Pattern INTERNAL_TYPE = Pattern.compile("\\binternal\\.");
+
+  /** A fact on which no program may depend. It is listed only so that a new one is noticed. */
+  private static final Pattern INTERNAL_SUPERTYPE = Pattern.compile("is a [\\w.]*\\binternal\\.");
+
+  /** The tag that leaves a top-level type out of the Javadoc. Tags of members are indented more. */
+  private static final Pattern HIDDEN_TYPE = Pattern.compile("(?m)^ \\* @hidden\\b");
+
   private static final Pattern NAME = Pattern.compile("[\\w.$]+");
   private static final Pattern COMMON_PACKAGE =
       Pattern.compile("\\b(dev\\.lockstep\\.|java\\.(lang|util)\\.(?=[A-Z]))");
@@ -52,11 +62,16 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
   /** Returns the API of Lockstep's main classes on the class path, without internal packages. */
   static ApiSignatures ofClassPath() throws IOException, ClassNotFoundException {
     SortedMap<String, SortedSet<String>> types = new TreeMap<>();
+    List<Path> sourceRoots = sourceRoots();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       for (String name : classNames(Path.of(entry))) {
         Class<?> type = Class.forName(name, false, ApiSignatures.class.getClassLoader());
         if (isApi(type)) {
-          types.put(shorten(name), describe(type));
+          SortedSet<String> facts = describe(type);
+          if (type.getEnclosingClass() == null) {
+            facts.add(audience(type, sourceRoots));
+          }
+          types.put(shorten(name), facts);
         }
       }
     }
@@ -101,6 +116,7 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
           }
           before.stream()
               .filter(fact -> !fact.startsWith(REQUIRES) && !after.contains(fact))
+              .filter(fact -> !INTERNAL_SUPERTYPE.matcher(fact).lookingAt())
               .forEach(fact -> changes.add(name + " has lost: " + fact));
           if (before.contains(EXTENSIBLE)) {
             after.stream()
@@ -109,6 +125,28 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
           }
         });
     return changes;
+  }
+
+  /** Returns the types and facts that {@code later} adds to this API. */
+  ApiSignatures additions(ApiSignatures later) {
+    SortedMap<String, SortedSet<String>> added = new TreeMap<>();
+    later.types.forEach(
+        (name, after) -> {
+          SortedSet<String> facts = new TreeSet<>(after);
+          facts.removeAll(types.getOrDefault(name, new TreeSet<>()));
+          if (!facts.isEmpty()) {
+            added.put(name, facts);
+          }
+        });
+    return new ApiSignatures(added);
+  }
+
+  /** Returns the facts that name a type of an internal package. */
+  List<String> usesOfInternalTypes() {
+    return types.entrySet().stream()
+        .flatMap(type -> type.getValue().stream().map(fact -> type.getKey() + ": " + fact))
+        .filter(INTERNAL_TYPE.asPredicate())
+        .toList();
   }
 
   /** Returns the facts about one type, including the members that it inherits from our types. */
@@ -298,7 +336,33 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
     String name = supertype.getTypeName().replaceFirst("<.*", "");
     return hierarchy.stream()
         .filter(type -> type != Object.class && type != Record.class)
-        .anyMatch(type -> type.getName().equals(name) && isApi(type));
+        .filter(type -> isApi(type) || isPublicButInternal(type))
+        .anyMatch(type -> type.getName().equals(name));
+  }
+
+  private static boolean isPublicButInternal(Class<?> type) {
+    return isVisible(type.getModifiers()) && type.getName().contains(".internal.");
+  }
+
+  /** Returns whether a top-level type is meant for users or only kept, as its source says. */
+  private static String audience(Class<?> type, List<Path> sourceRoots) throws IOException {
+    String file = type.getName().replace('.', '/') + ".java";
+    Path source =
+        sourceRoots.stream()
+            .map(root -> root.resolve(file))
+            .filter(Files::exists)
+            .findFirst()
+            .orElseThrow(() -> new IOException("no module has the source " + file));
+    return HIDDEN_TYPE.matcher(Files.readString(source)).find() ? ONLY_KEPT : FOR_USERS;
+  }
+
+  private static List<Path> sourceRoots() throws IOException {
+    Path project = Path.of("../..");
+    return Pattern.compile("<module>(.*)</module>")
+        .matcher(Files.readString(project.resolve("pom.xml")))
+        .results()
+        .map(module -> project.resolve(module.group(1)).resolve("src/main/java"))
+        .toList();
   }
 
   private static boolean isExtensible(Class<?> type) {

@@ -2,33 +2,75 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.common.internal.result.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that Java programs which were written against a release still compile and run. The list of
- * signatures is committed, so the test needs no history of the repository; docs/reference/api.md
- * says how to renew the list after a release.
+ * Checks that Java programs which were written against a release still compile and run, and that
+ * the API grows only on purpose. The lists of signatures are committed, so the test needs no
+ * history of the repository; docs/dev/releasing.md says how to renew them.
  */
 class ReleasedApiTest {
 
   private static final Path RELEASED = Path.of("src/test/resources/released-api.txt");
+  private static final Path UNRELEASED = Path.of("src/test/resources/unreleased-api.txt");
   private static final Path PRESENT = Path.of("target/api.txt");
+  private static final Path ADDED = Path.of("target/unreleased-api.txt");
+
+  private static ApiSignatures released;
+  private static ApiSignatures present;
+  private static ApiSignatures added;
+
+  @BeforeAll
+  static void readSignatures() throws Exception {
+    released = ApiSignatures.parse(Files.readAllLines(RELEASED));
+    present = ApiSignatures.ofClassPath();
+    added = released.additions(present);
+    Files.write(PRESENT, present.lines());
+    Files.write(ADDED, added.lines());
+  }
 
   @Test
-  void no_public_class_or_method_of_a_release_is_gone_or_has_changed() throws Exception {
-    ApiSignatures released = ApiSignatures.parse(Files.readAllLines(RELEASED));
-    ApiSignatures present = ApiSignatures.ofClassPath();
-    Files.write(PRESENT, present.lines());
-
+  void no_public_class_or_method_of_a_release_is_gone_or_has_changed() {
     assertThat(released.types()).hasSizeGreaterThan(1000);
     assertThat(released.types().keySet()).noneMatch(name -> name.contains(".internal."));
     assertThat(released.breakingChanges(present)).isEmpty();
+  }
+
+  @Test
+  void every_addition_since_the_last_release_is_in_the_committed_list() throws IOException {
+    assertThat(added.lines())
+        .as(
+            "Public API stays for ever. Move what users do not need to an internal package. Then"
+                + " copy %s to %s",
+            ADDED.toAbsolutePath(), UNRELEASED.toAbsolutePath())
+        .containsExactlyElementsOf(Files.readAllLines(UNRELEASED));
+  }
+
+  @Test
+  void no_new_signature_names_an_internal_type() {
+    assertThat(added.usesOfInternalTypes()).isEmpty();
+  }
+
+  @Test
+  void a_new_method_is_an_addition() {
+    assertThat(api(Store.class).additions(api(ExtendedStore.class)).lines())
+        .containsExactly("Type", "  clear(): void");
+  }
+
+  @Test
+  void an_internal_type_is_found_as_a_type_argument_and_as_a_supertype() {
+    assertThat(api(Store.class).additions(api(InternalStore.class)).usesOfInternalTypes())
+        .contains(
+            "Type: results(): List<common.internal.result.Result>",
+            "Type: is a common.internal.result.Result");
   }
 
   @Test
@@ -76,6 +118,10 @@ class ReleasedApiTest {
 
   interface ExtendedStore extends Store {
     default void clear() {}
+  }
+
+  interface InternalStore extends Store, Result {
+    List<Result> results();
   }
 
   record Point(int x) {}

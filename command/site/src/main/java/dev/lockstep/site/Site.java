@@ -117,6 +117,7 @@ public final class Site {
    * options omit the runs.
    *
    * @param summaries receives a line about each of them, which says how much of its model is stored
+   * @hidden only kept for compatibility
    */
   public static Made makeWithPlaygrounds(
       Catalog catalog,

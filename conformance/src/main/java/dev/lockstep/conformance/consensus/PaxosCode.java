@@ -46,6 +46,7 @@ import java.util.function.Function;
  * the k-th value.
  *
  * @see "Paxos.tla and MCPaxos.tla"
+ * @hidden only kept for compatibility
  */
 public final class PaxosCode implements ProtocolCode<Message> {
 

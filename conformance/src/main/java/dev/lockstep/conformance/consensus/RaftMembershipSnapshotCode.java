@@ -46,6 +46,7 @@ import java.util.stream.Stream;
  * configuration of voters.
  *
  * @see "RaftMembershipSnapshot.tla and MCRaftMembershipSnapshot.tla"
+ * @hidden only kept for compatibility
  */
 public final class RaftMembershipSnapshotCode implements ProtocolCode<Message> {
 

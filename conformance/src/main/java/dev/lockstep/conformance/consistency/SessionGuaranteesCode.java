@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * client must not.
  *
  * @see "SessionGuarantees.tla and MCSessionGuarantees.tla"
+ * @hidden only kept for compatibility
  */
 public final class SessionGuaranteesCode implements ProtocolCode<Message> {
 

@@ -35,6 +35,7 @@ import java.util.function.Function;
  * lose it.
  *
  * @see "TokenRing.tla and MCTokenRing.tla"
+ * @hidden only kept for compatibility
  */
 public final class TokenRingCode implements ProtocolCode<Message> {
 

@@ -41,6 +41,7 @@ import java.util.function.Function;
  * duplicates and reorders messages.
  *
  * @see "CardPayment.tla and MCCardPayment.tla"
+ * @hidden only kept for compatibility
  */
 public final class CardPaymentCode implements ProtocolCode<Message> {
 

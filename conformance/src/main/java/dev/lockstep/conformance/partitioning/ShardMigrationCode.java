@@ -50,6 +50,7 @@ import java.util.stream.IntStream;
  * <p>The names of clients must begin with {@code c}, and the names of stores must not.
  *
  * @see "ShardMigration.tla"
+ * @hidden only kept for compatibility
  */
 public final class ShardMigrationCode implements ProtocolCode<Message> {
 

@@ -27,6 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * @param model the model
  * @param result the result of the check
  * @param differences one sentence for each difference; empty if the result is as expected
+ * @hidden only kept for compatibility
  */
 public record PinnedCheck(Model model, Result result, List<String> differences) {
 

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
  * The generated page {@code RESULTS.md} of a protocol, with tables of measured results. Only {@code
  * lockstep pin} writes the page, and the README next to it interprets the results. The page is the
  * same in every run, so any difference indicates a real change.
+ *
+ * @hidden only kept for compatibility
  */
 public final class ResultsPage {
 

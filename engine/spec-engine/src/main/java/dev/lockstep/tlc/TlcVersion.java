@@ -1,6 +1,10 @@
 package dev.lockstep.tlc;
 
-/** Reports the version of the TLC that is {@linkplain Tlc#current in use}. */
+/**
+ * Reports the version of the TLC that is {@linkplain Tlc#current in use}.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class TlcVersion {
 
   private static final String PREFIX = "Version ";

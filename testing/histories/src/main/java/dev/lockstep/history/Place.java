@@ -4,6 +4,8 @@ package dev.lockstep.history;
  * The location of an event in its log: a line number and an index among all events. The index is
  * needed because JSON libraries often write a whole array on one line. Instances are immutable and
  * thread-safe.
+ *
+ * @hidden only kept for compatibility
  */
 public final class Place {
 

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Formats the steps of a {@link Replay} as text. */
+/**
+ * Formats the steps of a {@link Replay} as text.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class ReplayText {
 
   private ReplayText() {}

@@ -13,6 +13,7 @@ import java.util.Map;
  * <p>This class is thread-safe as long as the spec is open.
  *
  * @param <M> the message type of the protocol
+ * @hidden only kept for compatibility
  */
 public final class SpecView<M> {
 

@@ -22,6 +22,7 @@ import java.util.OptionalLong;
  * @param steps the number of steps that the spec took
  * @param comparedSteps the number of these steps that the code also took
  * @param difference a description of the first step at which the code differs
+ * @hidden only kept for compatibility
  */
 public record WalkReport(
     ModelChecker.Result result,

@@ -21,7 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Replays the steps of a {@link Scenario} against an implementation, one at a time. */
+/**
+ * Replays the steps of a {@link Scenario} against an implementation, one at a time.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class Rerun {
 
   /**

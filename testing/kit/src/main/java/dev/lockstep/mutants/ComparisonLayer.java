@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 /**
  * A check for mutation testing (a {@link KillLayer}) that compares the code with the spec in both
  * directions. It finds every reachable difference.
+ *
+ * @hidden only kept for compatibility
  */
 public final class ComparisonLayer implements KillLayer {
 

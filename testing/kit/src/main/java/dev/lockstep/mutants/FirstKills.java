@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
  * distance of that difference from the start. The layers that need a model then check the mutant
  * only in that model and within that distance. Only one model is open at a time, because each model
  * needs its own copy of TLC, and the JIT compiler has to compile each copy separately.
+ *
+ * @hidden only kept for compatibility
  */
 public final class FirstKills<M> {
 

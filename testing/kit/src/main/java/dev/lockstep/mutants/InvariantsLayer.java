@@ -9,6 +9,8 @@ import dev.lockstep.tlc.Verdict;
  * A check for mutation testing (a {@link KillLayer}) that explores the code by itself, and
  * evaluates the spec's invariants in every state that it reaches. It finds faults that violate an
  * invariant, but not those that merely deviate from the spec.
+ *
+ * @hidden only kept for compatibility
  */
 public final class InvariantsLayer implements KillLayer {
 

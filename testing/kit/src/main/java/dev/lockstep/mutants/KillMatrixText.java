@@ -6,7 +6,11 @@ import dev.lockstep.mutants.KillLayer.Finding;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats a {@link KillMatrix} as a text table. */
+/**
+ * Formats a {@link KillMatrix} as a text table.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class KillMatrixText {
 
   private KillMatrixText() {}

@@ -20,6 +20,8 @@ import java.util.OptionalInt;
  * Checks whether a fault that is only in the spec is detected. To do so, it pairs the correct code
  * with a wrong version of its spec. A layer (a kind of check) that compares code and spec can find
  * such a fault, but a layer that runs only the code cannot.
+ *
+ * @hidden only kept for compatibility
  */
 public final class SpecOnly {
 

@@ -11,6 +11,8 @@ import java.util.OptionalInt;
 /**
  * A check for mutation testing (a {@link KillLayer}) that model checks the spec's properties with
  * TLC. It finds faults in the spec, and does not run the code.
+ *
+ * @hidden only kept for compatibility
  */
 public final class TlcLayer implements KillLayer {
 

@@ -10,6 +10,8 @@ import dev.lockstep.tlc.SpecException;
  * result for the model that was written to expose the twin's fault. By contrast, {@link TlcLayer}
  * searches for the fault in the models that are used to compare code and spec. That search takes
  * many times as long as this check.
+ *
+ * @hidden only kept for compatibility
  */
 public final class TwinLayer implements KillLayer {
 

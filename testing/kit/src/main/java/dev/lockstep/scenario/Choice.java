@@ -6,6 +6,7 @@ package dev.lockstep.scenario;
  * @param action the name of the action
  * @param arguments the arguments as a command writes them, including the parentheses; empty if
  *     there are none
+ * @hidden only kept for compatibility
  */
 public record Choice(String action, String arguments) {
 

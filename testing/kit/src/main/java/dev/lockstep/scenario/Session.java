@@ -21,6 +21,7 @@ import java.util.SequencedMap;
  * <p>This class is not thread-safe.
  *
  * @see Player
+ * @hidden only kept for compatibility
  */
 public final class Session implements AutoCloseable {
 

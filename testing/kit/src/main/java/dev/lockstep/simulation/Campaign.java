@@ -34,6 +34,7 @@ import java.util.function.LongConsumer;
  * @param histories whether the history of the clients, if there are any, is written next to each
  *     log
  * @param <M> the message type
+ * @hidden only kept for compatibility
  */
 public record Campaign<M>(
     Simulation<M> simulation,

@@ -20,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * for each mutant is cached, because it is the same for every TLA+ model of the protocol.
  *
  * <p>This class is thread-safe.
+ *
+ * @hidden only kept for compatibility
  */
 public final class HistoryLayer implements KillLayer {
 

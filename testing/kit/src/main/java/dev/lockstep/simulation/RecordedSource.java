@@ -9,6 +9,8 @@ import java.util.Optional;
 
 /**
  * A trace source that reads the log of a simulated run from memory. This class is not thread-safe.
+ *
+ * @hidden only kept for compatibility
  */
 public final class RecordedSource implements TraceSource {
 

@@ -17,6 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * result for each mutant is cached, because it does not depend on the model.
  *
  * <p>This class is thread-safe.
+ *
+ * @hidden only kept for compatibility
  */
 public final class SimulationLayer implements KillLayer {
 

@@ -21,6 +21,8 @@ import java.util.OptionalInt;
  * if the step violates no property.
  *
  * <p>This class is not thread-safe.
+ *
+ * @hidden only kept for compatibility
  */
 public final class TraceLayer implements KillLayer, AutoCloseable {
 

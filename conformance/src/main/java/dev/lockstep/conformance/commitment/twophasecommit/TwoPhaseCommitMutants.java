@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /**
  * The mutants of two-phase commit, each with one deliberate fault. The coordinator's mutants come
  * first, followed by the participant's.
+ *
+ * @hidden only kept for compatibility
  */
 public final class TwoPhaseCommitMutants implements MutantSet<Message> {
 

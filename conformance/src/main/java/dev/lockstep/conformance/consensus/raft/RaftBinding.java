@@ -38,6 +38,7 @@ import java.util.function.Function;
  * module extends {@code Raft.tla}.
  *
  * @see "Raft.tla and MCRaft.tla"
+ * @hidden only kept for compatibility
  */
 public class RaftBinding implements Binding<Message> {
 

@@ -15,6 +15,7 @@ import java.util.List;
  * Raft.
  *
  * @see "Raft.tla and MCRaft.tla"
+ * @hidden only kept for compatibility
  */
 public final class RaftCode extends RaftBinding implements ProtocolCode<Message> {
 

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /**
  * The mutants of Raft: deliberately wrong variants with one fault each. The faults in elections are
  * listed first, followed by those in replication.
+ *
+ * @hidden only kept for compatibility
  */
 public final class RaftMutants implements MutantSet<Message> {
 

@@ -26,7 +26,11 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** The mutants of joint consensus: deliberately wrong variants with one fault each. */
+/**
+ * The mutants of joint consensus: deliberately wrong variants with one fault each.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class RaftJointMutants implements MutantSet<Message> {
 
   private static final RaftJointBinding BINDING = new RaftJointBinding();

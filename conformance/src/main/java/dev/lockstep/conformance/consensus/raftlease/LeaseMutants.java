@@ -24,7 +24,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The mutants of lease-based reads: deliberately wrong variants with one fault each. */
+/**
+ * The mutants of lease-based reads: deliberately wrong variants with one fault each.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class LeaseMutants implements MutantSet<Message> {
 
   @Override

@@ -30,6 +30,8 @@ import java.util.function.Function;
 
 /**
  * The mutants of single-server membership changes: deliberately wrong variants with one fault each.
+ *
+ * @hidden only kept for compatibility
  */
 public final class RaftMembershipMutants implements MutantSet<Message> {
 

@@ -26,6 +26,8 @@ import java.util.Optional;
 /**
  * The mutants of Raft's pre-vote and check-quorum extension: deliberately wrong variants with one
  * fault each.
+ *
+ * @hidden only kept for compatibility
  */
 public final class RaftPreVoteMutants implements MutantSet<Message> {
 

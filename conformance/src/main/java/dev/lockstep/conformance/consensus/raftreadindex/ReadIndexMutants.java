@@ -21,7 +21,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/** The mutants of Raft's read-index extension: deliberately wrong variants with one fault each. */
+/**
+ * The mutants of Raft's read-index extension: deliberately wrong variants with one fault each.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class ReadIndexMutants implements MutantSet<Message> {
 
   @Override

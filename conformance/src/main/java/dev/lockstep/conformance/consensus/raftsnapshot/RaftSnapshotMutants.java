@@ -27,6 +27,8 @@ import java.util.function.BiFunction;
 /**
  * The mutants of log compaction: deliberately wrong variants with one fault each, in compaction, in
  * the transfer or installation of a snapshot, or in Raft itself.
+ *
+ * @hidden only kept for compatibility
  */
 public final class RaftSnapshotMutants implements MutantSet<Message> {
 

@@ -18,7 +18,11 @@ import dev.lockstep.mutants.Mutants;
 import java.util.Collections;
 import java.util.List;
 
-/** The mutants of leadership transfer: deliberately wrong variants with one fault each. */
+/**
+ * The mutants of leadership transfer: deliberately wrong variants with one fault each.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class RaftTransferMutants implements MutantSet<Message> {
 
   /** Creates the mutants. */

@@ -33,6 +33,7 @@ import java.util.function.Function;
  * and of workers that may crash at any moment. The network loses, duplicates and reorders messages.
  *
  * @see "DurableExecution.tla and MCDurableExecution.tla"
+ * @hidden only kept for compatibility
  */
 public final class DurableExecutionBinding implements ProtocolCode<Message> {
 

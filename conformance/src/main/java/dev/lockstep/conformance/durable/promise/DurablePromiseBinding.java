@@ -27,6 +27,7 @@ import java.util.function.Function;
  * and its clients, on a lossy network. The store may crash at any moment.
  *
  * @see "DurablePromise.tla and MCDurablePromise.tla"
+ * @hidden only kept for compatibility
  */
 public final class DurablePromiseBinding implements ProtocolCode<Message> {
 

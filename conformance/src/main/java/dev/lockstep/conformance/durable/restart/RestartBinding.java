@@ -32,6 +32,7 @@ import java.util.function.Function;
  * moment.
  *
  * @see "Restart.tla and MCRestart.tla"
+ * @hidden only kept for compatibility
  */
 public final class RestartBinding implements ProtocolCode<Message> {
 

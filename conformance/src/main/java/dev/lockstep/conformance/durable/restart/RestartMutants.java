@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * The mutants of the Java implementation of the restart protocol, with one deliberate fault each.
+ *
+ * @hidden only kept for compatibility
  */
 public final class RestartMutants implements MutantSet<Message> {
 

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
  * one service per step, which may all crash at any moment, on a lossy network.
  *
  * @see "Saga.tla"
+ * @hidden only kept for compatibility
  */
 public final class SagaBinding implements ProtocolCode<Message> {
 

@@ -30,6 +30,7 @@ import java.util.function.Function;
  * of workers that may crash at any moment, on a lossy network.
  *
  * @see "DurableTask.tla and MCDurableTask.tla"
+ * @hidden only kept for compatibility
  */
 public final class DurableTaskBinding implements ProtocolCode<Message> {
 

@@ -7,7 +7,11 @@ import dev.lockstep.mutants.MutantSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The mutants of the Java implementation of durable tasks, with one deliberate fault each. */
+/**
+ * The mutants of the Java implementation of durable tasks, with one deliberate fault each.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class DurableTaskMutants implements MutantSet<Message> {
 
   @Override

@@ -43,6 +43,7 @@ import java.util.function.Function;
  * reorders messages.
  *
  * @see "Crdt.tla and MCCrdt.tla"
+ * @hidden only kept for compatibility
  */
 public final class CrdtCode implements ProtocolCode<Message> {
 

@@ -24,6 +24,7 @@ import java.util.function.Function;
  * Binds the Lamport clock core to its spec. Receiving a message removes it from the network.
  *
  * @see "LamportClock.tla and MCLamportClock.tla"
+ * @hidden only kept for compatibility
  */
 public final class LamportClockBinding implements ProtocolCode<Message> {
 

@@ -16,7 +16,11 @@ import dev.lockstep.time.lamportclock.Message;
 import java.util.List;
 import java.util.function.Function;
 
-/** The mutants of {@link LamportClock}: deliberately wrong versions with one fault each. */
+/**
+ * The mutants of {@link LamportClock}: deliberately wrong versions with one fault each.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class LamportClockMutants implements MutantSet<Message> {
 
   @Override

@@ -11,7 +11,11 @@ import dev.lockstep.tlc.engine.internal.exhaustive.FallbackCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The entry point of an {@link ExhaustiveCheck}. */
+/**
+ * The entry point of an {@link ExhaustiveCheck}.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class CheckRun extends ExhaustiveCheck {
 
   private CheckRun(

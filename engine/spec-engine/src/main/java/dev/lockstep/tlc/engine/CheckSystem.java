@@ -2,7 +2,11 @@ package dev.lockstep.tlc.engine;
 
 import dev.lockstep.tlc.engine.internal.TlcExit;
 
-/** Replaces {@link System} in the classes of TLC that would exit the JVM. */
+/**
+ * Replaces {@link System} in the classes of TLC that would exit the JVM.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class CheckSystem {
 
   private CheckSystem() {}

@@ -26,7 +26,11 @@ import tlc2.util.Vect;
 import tlc2.value.IValue;
 import tlc2.value.impl.SetEnumValue;
 
-/** Reads a configuration with TLC's own parser. */
+/**
+ * Reads a configuration with TLC's own parser.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class ConfigReader {
 
   private final TlcValues values = new TlcValues(Map.of());

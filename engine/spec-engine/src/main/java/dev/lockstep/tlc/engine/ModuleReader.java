@@ -18,7 +18,11 @@ import tla2sany.modanalyzer.SpecObj;
 import tla2sany.semantic.ExternalModuleTable;
 import util.ToolIO;
 
-/** Parses a module with SANY, TLC's parser, without loading a model. */
+/**
+ * Parses a module with SANY, TLC's parser, without loading a model.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class ModuleReader {
   private ModuleReader() {}
 

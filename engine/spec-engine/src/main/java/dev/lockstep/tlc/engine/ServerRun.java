@@ -8,7 +8,11 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.distributed.DistributedCheck;
 import java.nio.file.Path;
 
-/** The entry point of a {@link DistributedCheck}. */
+/**
+ * The entry point of a {@link DistributedCheck}.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class ServerRun extends DistributedCheck {
 
   private ServerRun(

@@ -9,7 +9,11 @@ import dev.lockstep.tlc.engine.internal.simulation.BehaviourThread;
 import dev.lockstep.tlc.engine.internal.simulation.RandomSimulation;
 import java.nio.file.Path;
 
-/** The entry point of a {@link RandomSimulation}. */
+/**
+ * The entry point of a {@link RandomSimulation}.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class SimulationRun extends RandomSimulation {
 
   private SimulationRun(SpecSource source, Search search, int workers, Engine engine)

@@ -3,7 +3,11 @@ package dev.lockstep.history.picture;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 
-/** Formats operations as text for reports. */
+/**
+ * Formats operations as text for reports.
+ *
+ * @hidden only kept for compatibility
+ */
 public final class Words {
 
   private static final int MAX_LENGTH = 100;
