@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import js from "@eslint/js";
 import globals from "globals";
 
-const HISTORY = "command/cli/src/main/resources/dev/lockstep/cli/internal/history";
+const HISTORY = "testing/kit/src/main/resources/dev/lockstep/timeline/internal";
 const CLUSTER = "command/cli/src/main/resources/dev/lockstep/cli/internal/cluster";
 const DIAGRAM = "trace-validation/src/main/resources/dev/lockstep/report/diagram.js";
 const VALUES = "trace-validation/src/main/resources/dev/lockstep/report/values.js";

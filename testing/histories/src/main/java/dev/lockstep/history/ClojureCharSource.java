@@ -2,8 +2,10 @@ package dev.lockstep.history;
 
 import java.io.IOException;
 import java.io.Reader;
+import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.Tag;
 import us.bpsm.edn.parser.Parseable;
+import us.bpsm.edn.parser.Parser;
 
 /**
  * Feeds the characters of a file to the EDN parser, and tracks the line number.
@@ -105,6 +107,17 @@ final class ClojureCharSource implements Parseable {
       unread(c);
     }
     return c;
+  }
+
+  /** Parses the next value. */
+  @Nullable Object parseValue(Parser parser) {
+    try {
+      return parser.nextValue(this);
+    } catch (StackOverflowError e) {
+      // The parser also recurses for each tag and each discarded value, and has no limit of its
+      // own.
+      throw new HistoryLimits.LimitExceededException(HistoryLimits.TOO_MANY_TAGS);
+    }
   }
 
   /** Returns the rest of the input, without any replacements. */

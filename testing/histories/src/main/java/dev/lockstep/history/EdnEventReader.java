@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.EdnException;
 import us.bpsm.edn.EdnIOException;
+import us.bpsm.edn.EdnSyntaxException;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.TaggedValue;
 import us.bpsm.edn.parser.Parseable;
@@ -26,13 +27,15 @@ final class EdnEventReader {
   /** The line on which the most recent event began. */
   private int eventLine = 1;
 
+  private boolean isInList;
+
   private EdnEventReader(String file, ClojureCharSource text, HistoryBuilder builder) {
     this.file = file;
     this.text = text;
     this.builder = builder;
   }
 
-  static void read(String file, Reader reader, HistoryBuilder builder)
+  static void read(String file, Reader reader, LogInput input, HistoryBuilder builder)
       throws HistoryException, IOException {
     ClojureCharSource text = new ClojureCharSource(reader, 1, 1 << 15);
     EdnEventReader events = new EdnEventReader(file, text, builder);
@@ -44,14 +47,19 @@ final class EdnEventReader {
       throw new HistoryException(
           file, text.line(), String.valueOf(e.getMessage()), HistoryLimits.HINT);
     } catch (EdnException | IllegalArgumentException e) {
-      if (text.hasEnded()) {
-        throw new HistoryException(
-            file,
-            events.eventLine,
-            "the log ends inside a map; if it was cut off while it was written, remove this line",
-            HINT);
+      if (!text.hasEnded()) {
+        throw new HistoryException(file, text.line(), "this is not EDN: " + e.getMessage(), HINT);
       }
-      throw new HistoryException(file, text.line(), "this is not EDN: " + e.getMessage(), HINT);
+      HistoryException incomplete =
+          new HistoryException(
+              file,
+              events.eventLine,
+              "the log ends inside a map; if it was cut off while it was written, remove this line",
+              HINT);
+      if (!input.hasEndedInsideLine() && !events.isInList) {
+        throw incomplete;
+      }
+      builder.cutOff(incomplete);
     }
   }
 
@@ -59,25 +67,31 @@ final class EdnEventReader {
     Parser parser = EdnValueConverter.parser();
     int first = text.skipWhitespace();
     int end = first == '[' ? ']' : first == '(' ? ')' : Parseable.END_OF_INPUT;
-    if (end != Parseable.END_OF_INPUT) {
+    isInList = end != Parseable.END_OF_INPUT;
+    if (isInList) {
       text.read();
     }
     for (int next = text.skipWhitespace(); next != end; next = text.skipWhitespace()) {
       int line = text.line();
       eventLine = line;
       if (next == Parseable.END_OF_INPUT) {
-        throw new HistoryException(file, line, "the file ends within its list of events", HINT);
+        builder.cutOff(
+            new HistoryException(file, line, "the file ends within its list of events", HINT));
+        return;
       }
-      Object value = parser.nextValue(text);
+      Object value = text.parseValue(parser);
       while (value instanceof TaggedValue tagged) {
         value = tagged.getValue();
+      }
+      if (Parser.END_OF_INPUT.equals(value)) {
+        throw new EdnSyntaxException("the log ends before the event");
       }
       if (!(value instanceof Map<?, ?> map)) {
         throw new HistoryException(file, line, "an event must be a map", HINT);
       }
       builder.add(toEvent(line, map));
     }
-    if (end != Parseable.END_OF_INPUT) {
+    if (isInList) {
       text.read();
       if (text.skipWhitespace() != Parseable.END_OF_INPUT) {
         throw new HistoryException(

@@ -55,6 +55,13 @@ final class EdnValueConverter {
 
   /** Converts an object that the parser returned. */
   Value convert(@Nullable Object object) {
+    return convert(object, 0);
+  }
+
+  private Value convert(@Nullable Object object, int depth) {
+    if (depth > HistoryLimits.MAX_NESTING_DEPTH) {
+      throw new HistoryLimits.LimitExceededException(HistoryLimits.TOO_MANY_TAGS);
+    }
     return switch (object) {
       case null -> Value.Nil.NIL;
       case String string -> new Value.Text(string);
@@ -69,11 +76,12 @@ final class EdnValueConverter {
       case Character c ->
           new Value.Word(
               "\\" + (Character.isLetterOrDigit(c) ? c.toString() : "u%04x".formatted((int) c)));
-      case TaggedValue tagged -> convertTagged(tagged.getTag(), convert(tagged.getValue()));
+      case TaggedValue tagged ->
+          convertTagged(tagged.getTag(), convert(tagged.getValue(), depth + 1));
       case Collection<?> elements -> {
         List<Value> values = new ArrayList<>(elements.size());
         for (Object element : elements) {
-          values.add(convert(element));
+          values.add(convert(element, depth + 1));
         }
         if (object instanceof Set) {
           // Sort the elements, so that equal sets compare equal in any written order.
@@ -84,7 +92,9 @@ final class EdnValueConverter {
       // A map becomes a single Word, in the format that PrintedMapParser reads.
       case Map<?, ?> map -> {
         List<String> members = new ArrayList<>();
-        map.forEach((name, member) -> members.add(convert(name) + " " + convert(member)));
+        map.forEach(
+            (name, member) ->
+                members.add(convert(name, depth + 1) + " " + convert(member, depth + 1)));
         members.sort(null);
         yield new Value.Word("{" + String.join(", ", members) + "}");
       }

@@ -1,6 +1,6 @@
 package dev.lockstep.history;
 
-import dev.lockstep.history.internal.LogGuess;
+import dev.lockstep.history.internal.LogNote;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
@@ -10,8 +10,9 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,8 @@ final class EventOrderCheck {
   private @Nullable StampedEvent latestResponse;
   private @Nullable String firstInversion;
   private int inversions;
+  private boolean hasEqualValues;
+  private boolean hasEventWithoutValue;
 
   /** The field's first value. Offsets from it fit into a double, unlike epoch nanoseconds. */
   private @Nullable BigDecimal origin;
@@ -46,10 +49,13 @@ final class EventOrderCheck {
   /** Records the next invocation, with its value of the field, or null if it has none. */
   void addInvocation(@Nullable Value stated, Place place) {
     BigDecimal timestamp = stated == null ? null : toTimestamp(stated);
+    hasEventWithoutValue |= timestamp == null;
     if (timestamp != null) {
       StampedEvent now = new StampedEvent(timestamp, place);
       recordOffset(now);
       compare(now, "invocation", latestResponse, "answer");
+      hasEqualValues |=
+          latestResponse != null && timestamp.compareTo(latestResponse.timestamp()) == 0;
       latestInvocation = later(latestInvocation, now);
     }
   }
@@ -57,6 +63,7 @@ final class EventOrderCheck {
   /** Records the next ok response, with its value of the field, or null if it has none. */
   void addResponse(@Nullable Value stated, Place place) {
     BigDecimal timestamp = stated == null ? null : toTimestamp(stated);
+    hasEventWithoutValue |= timestamp == null;
     if (timestamp != null) {
       StampedEvent now = new StampedEvent(timestamp, place);
       recordOffset(now);
@@ -65,36 +72,45 @@ final class EventOrderCheck {
     }
   }
 
-  /** Returns a warning if the order in the file differs from the order by the field. */
-  Optional<String> warning() {
-    return Optional.ofNullable(firstInversion)
-        .map(
-            pair ->
-                ("the events are not in the order of their %1$s: %2$s%3$s. A verdict is valid only"
-                     + " if both orders lead to it. If `%1$s` is correct, for example because the"
-                     + " logs of several clients were concatenated, sort the events by it and check"
-                     + " again")
-                    .formatted(
-                        field,
-                        pair,
-                        inversions > 1 ? " (%,d such events)".formatted(inversions) : ""));
+  /** Returns whether the field puts every invocation and response in the order of the file. */
+  boolean confirmsFileOrder() {
+    return inversions == 0 && !hasEqualValues && !hasEventWithoutValue;
   }
 
-  /** If the two orders differ, returns the guess that the order in the file is the correct one. */
-  Optional<LogGuess<Operation>> guess() {
-    if (firstInversion == null) {
-      return Optional.empty();
+  /**
+   * Returns notes on the other orders of the events that the field suggests.
+   *
+   * @param withTies whether events with equal values may have happened in any order
+   */
+  List<LogNote> notes(List<Operation> operations, int eventCount, boolean withTies) {
+    if (inversions == 0 && !(withTies && hasEqualValues)) {
+      return List.of();
     }
-    double[] stated = offsets;
-    return Optional.of(
-        new LogGuess<>(
-            ("the order of the events by their %s does not confirm the verdict for their order in"
-                 + " the file: %s. Sort the events by this field if it is right, or else remove it")
-                .formatted(field, firstInversion),
-            LogGuess.Kind.AMBIGUOUS,
-            operations ->
-                TimestampSorter.sortByTime(
-                    operations, at -> at < stated.length ? stated[at] : Double.NaN)));
+    TimestampSorter sorter =
+        new TimestampSorter(
+            operations, eventCount, at -> at < offsets.length ? offsets[at] : Double.NaN);
+    List<LogNote> notes = new ArrayList<>();
+    if (inversions > 0) {
+      String text =
+          ("the events are not in the order of their %1$s: %2$s%3$s. A verdict is valid only"
+                  + " if both orders lead to it. If `%1$s` is correct, for example because the"
+                  + " logs of several clients were concatenated, sort the events by it and check"
+                  + " again")
+              .formatted(
+                  field,
+                  firstInversion,
+                  inversions > 1 ? " (%,d such events)".formatted(inversions) : "");
+      notes.add(LogNote.Kind.OTHER_ORDER.note(text, sorter.ranks()));
+    }
+    if (withTies && sorter.firstTie().isPresent()) {
+      String text =
+          ("some events have equal times, first %s. A violation counts only if it is confirmed for"
+                  + " every order of such events. If the file has them in their true order, remove"
+                  + " `%s` or number the events in `index`; otherwise use a finer clock")
+              .formatted(sorter.firstTie().get(), field);
+      notes.add(LogNote.Kind.EQUAL_TIMES.note(text, sorter.ranks()));
+    }
+    return notes;
   }
 
   private void recordOffset(StampedEvent event) {
@@ -128,6 +144,7 @@ final class EventOrderCheck {
       case Value.Int number -> BigDecimal.valueOf(number.value());
       case Value.Decimal number -> number.value();
       case Value.Text text -> toTimestamp(text.value());
+      case Value.Word instant -> toTimestamp(instant.name());
       default -> null;
     };
   }

@@ -1,7 +1,8 @@
 package dev.lockstep.history;
 
-import dev.lockstep.history.internal.AnnotatedOperations;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * The operations that clients performed during one run of a system. Instances are immutable and
@@ -11,13 +12,40 @@ import java.util.List;
  * @param operations the operations in invocation order; the number of each is its index in this
  *     list
  * @param skipped the number of events that came from Jepsen's nemesis and not from a client
- * @param warnings warnings about the log, as sentences for the user
+ * @param warnings warnings about the log, as sentences for the user. A warning on which a verdict
+ *     may depend ends with data in brackets, which the checkers read and which can be long. Pass
+ *     the warnings on unchanged when you copy a history
  */
 public record History(String name, List<Operation> operations, int skipped, List<String> warnings) {
 
   /** Copies the lists. */
   public History {
-    operations = operations instanceof AnnotatedOperations ? operations : List.copyOf(operations);
+    operations = List.copyOf(operations);
     warnings = List.copyOf(warnings);
+  }
+
+  /** Compares every component of the operations, also those that {@link Operation#equals} omits. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof History history
+        && history.name.equals(name)
+        && history.skipped == skipped
+        && history.warnings.equals(warnings)
+        && history.operations.equals(operations)
+        && IntStream.range(0, operations.size())
+            .allMatch(i -> agreeOtherwise(operations.get(i), history.operations.get(i)));
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(name, operations, skipped, warnings);
+  }
+
+  private static boolean agreeOtherwise(Operation one, Operation other) {
+    return one.key().equals(other.key())
+        && one.outcome() == other.outcome()
+        && one.invoked() == other.invoked()
+        && one.returned() == other.returned()
+        && one.returnedLine() == other.returnedLine();
   }
 }

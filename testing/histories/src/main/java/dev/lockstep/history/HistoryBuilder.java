@@ -1,12 +1,12 @@
 package dev.lockstep.history;
 
-import dev.lockstep.history.internal.AnnotatedOperations;
-import dev.lockstep.history.internal.LogGuess;
+import dev.lockstep.history.internal.LogNote;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -49,8 +49,7 @@ final class HistoryBuilder {
   private final SortedSet<String> ignoredFields = new TreeSet<>();
   private final List<String> warnings = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
-  private final List<LogGuess<Operation>> guesses = new ArrayList<>();
-  private final Set<Operation> markedFinal = new HashSet<>();
+  private final BitSet finalInvocations = new BitSet();
   private final HistoryWarnings historyWarnings = new HistoryWarnings();
   private final EventOrderCheck byTime = new EventOrderCheck("time");
   private final EventOrderCheck byIndex = new EventOrderCheck("index");
@@ -59,6 +58,7 @@ final class HistoryBuilder {
   private Place place = new Place(0, 0, 0);
 
   private int events;
+  private boolean isCutOff;
 
   /** The operation that the most recent event completed with ok, or null for any other event. */
   private @Nullable Operation justCompleted;
@@ -89,12 +89,37 @@ final class HistoryBuilder {
 
   /** Adds a warning for the user. */
   void warn(String warning) {
-    warnings.add(warning);
+    warnings.add(LogNote.escape(warning));
   }
 
-  /** Records an assumption that was made about damaged or ambiguous input. */
-  void addGuess(LogGuess<Operation> guess) {
-    guesses.add(guess);
+  /** Records a fact about the log on which a verdict may depend. */
+  void addNote(LogNote note) {
+    warnings.add(note.serialize());
+  }
+
+  /**
+   * Ends the history after its last complete event, because the rest of the log is missing.
+   *
+   * @throws HistoryException the given problem, if there is no complete event
+   */
+  void cutOff(HistoryException problem) throws HistoryException {
+    if (isEmpty()) {
+      throw problem;
+    }
+    if (!isCutOff) {
+      isCutOff = true;
+      addNote(
+          LogNote.Kind.CUT_OFF.note(
+              ("the log was cut off after the event in %s, so it can show only a violation that no"
+                   + " later event could explain. Check the complete log, or remove the incomplete"
+                   + " end")
+                  .formatted(place)));
+    }
+  }
+
+  /** Returns the value with which a process invoked its open operation, if there is one. */
+  Optional<Value> openArgument(@Nullable Value process) {
+    return Optional.ofNullable(open.get(process)).map(OpenOperation::argument);
   }
 
   /** Returns whether an operation that was invoked before this line has no response yet. */
@@ -188,11 +213,16 @@ final class HistoryBuilder {
       }
     }
     if (!ignoredFields.isEmpty()) {
-      warnings.add("these fields are ignored: " + String.join(", ", ignoredFields));
+      warn("these fields are ignored: " + String.join(", ", ignoredFields));
     }
-    byTime.warning().or(byIndex::warning).ifPresent(warnings::add);
-    byTime.guess().ifPresent(guesses::add);
-    byIndex.guess().ifPresent(guesses::add);
+    byTime.notes(all, events, /* withTies= */ !byIndex.confirmsFileOrder()).forEach(this::addNote);
+    byIndex.notes(all, events, /* withTies= */ false).forEach(this::addNote);
+    if (!finalInvocations.isEmpty()) {
+      addNote(
+          LogNote.Kind.FINAL_READS.note(
+              "the log marks operations as final, which matters only for the workload pn-counter",
+              finalInvocations.stream().toArray()));
+    }
     if (readsWithoutValue > 0) {
       warnings.add(
           (readsWithoutValue == 1
@@ -203,15 +233,9 @@ final class HistoryBuilder {
     if (all.isEmpty()) {
       warnings.add("the log has no operations");
     } else {
-      warnings.addAll(historyWarnings.warningsFor(all));
+      historyWarnings.warningsFor(all).forEach(this::warn);
     }
-    return new History(
-        file,
-        guesses.isEmpty() && markedFinal.isEmpty()
-            ? all
-            : new AnnotatedOperations<>(all, guesses, markedFinal),
-        faults.size(),
-        warnings);
+    return new History(file, all, faults.size(), warnings);
   }
 
   private void invoke(Value process, HistoryEvent event) throws HistoryException {
@@ -306,7 +330,7 @@ final class HistoryBuilder {
     Operation operation = operation(invocation, process, result, outcome, event.line());
     operations.set(invocation.number(), operation);
     if (response.isFinal()) {
-      markedFinal.add(operation);
+      finalInvocations.set(operation.invoked());
     }
     justCompleted = operation.isOk() ? operation : null;
   }
@@ -340,7 +364,7 @@ final class HistoryBuilder {
             returnedLine);
     historyWarnings.add(operation);
     if (invocation.event().isFinal()) {
-      markedFinal.add(operation);
+      finalInvocations.set(operation.invoked());
     }
     return operation;
   }

@@ -16,6 +16,7 @@ final class HistoryLimits {
   static final int MAX_EVENTS = 20_000_000;
 
   static final String TOO_DEEP = "lists and maps are nested more than 1,000 deep";
+  static final String TOO_MANY_TAGS = "tags, lists and maps are nested more than 1,000 deep";
   static final String NUMBER_TOO_LONG = "a number has more than 1,000 characters";
   static final String TEXT_TOO_LONG = "a string has more than 20,000,000 characters";
 

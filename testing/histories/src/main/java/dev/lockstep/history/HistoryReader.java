@@ -3,13 +3,10 @@ package dev.lockstep.history;
 import dev.lockstep.common.internal.StrictGzipInputStream;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +27,8 @@ import java.util.zip.ZipException;
  * </ul>
  *
  * <p>The log may be compressed with gzip. The formats are described in docs/reference/histories.md.
+ * If the log was cut off after at least one event, the history has the complete events and a
+ * warning, and no checker says that it holds.
  */
 public final class HistoryReader {
 
@@ -115,29 +114,46 @@ public final class HistoryReader {
         }
       }
       if (start.startsWith(GZIP_MAGIC)) {
-        text =
-            new BufferedInputStream(
-                new StrictGzipInputStream(text, /* allowsGaps= */ false), LOOK_AHEAD);
+        readCompressed(name, text, builder);
+      } else {
+        read(name, text, builder);
       }
-      read(name, text, builder);
-    } catch (EOFException e) {
-      throw new HistoryException(
-          name,
-          0,
-          "the compressed file ends too early: it was cut off",
-          "Compress the log again after it is completely written.");
     } catch (ZipException e) {
       throw new HistoryException(
           name, 0, "this cannot be unpacked: " + e.getMessage(), "Compress the log again.");
     } catch (CharacterCodingException e) {
-      throw new HistoryException(
-          name,
-          0,
-          "this is not text in UTF-8",
-          "A log must be UTF-8 or UTF-16, optionally compressed with gzip.");
+      throw notText(name);
     }
     builder.faults().forEach(faults);
     return builder.build();
+  }
+
+  private static HistoryException notText(String name) {
+    return new HistoryException(
+        name,
+        0,
+        "this is not text in UTF-8",
+        "A log must be UTF-8 or UTF-16, optionally compressed with gzip.");
+  }
+
+  private static void readCompressed(String name, InputStream input, HistoryBuilder builder)
+      throws HistoryException, IOException {
+    LogInput unpacked = new LogInput(new StrictGzipInputStream(input, /* allowsGaps= */ false));
+    try {
+      read(name, new BufferedInputStream(unpacked, LOOK_AHEAD), builder);
+    } catch (HistoryException e) {
+      if (!unpacked.isTruncated() || !builder.isEmpty()) {
+        throw e;
+      }
+    }
+    if (unpacked.isTruncated()) {
+      builder.cutOff(
+          new HistoryException(
+              name,
+              0,
+              "the compressed file ends too early: it was cut off",
+              "Compress the log again after it is completely written."));
+    }
   }
 
   private static void read(String name, BufferedInputStream input, HistoryBuilder builder)
@@ -158,27 +174,24 @@ public final class HistoryReader {
     boolean utf8 = charset.equals(StandardCharsets.UTF_8);
     if (isJson(start) && utf8) {
       input.skipNBytes(marked ? 3 : 0);
-      JsonEventReader.read(name, new PlainJsonLines(input, builder).read(), builder);
+      JsonEventReader.read(name, new LogInput(new PlainJsonLines(input, builder).read()), builder);
       return;
     }
-    try (BufferedReader text =
-        new BufferedReader(
-            new InputStreamReader(
-                input,
-                charset
-                    .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .onUnmappableCharacter(CodingErrorAction.REPORT)))) {
+    LogInput bytes = new LogInput(input);
+    try (BufferedReader text = new BufferedReader(bytes.decode(charset))) {
       if (marked) {
         text.skip(1);
       }
       if (isJson(start)) {
-        JsonEventReader.read(name, text, builder);
+        JsonEventReader.read(name, text, bytes, builder);
       } else if (isJepsenText(start)) {
         JepsenTextReader.read(name, text, builder);
       } else {
-        EdnEventReader.read(name, text, builder);
+        EdnEventReader.read(name, text, bytes, builder);
       }
+    }
+    if (bytes.isTruncated()) {
+      builder.cutOff(notText(name));
     }
   }
 

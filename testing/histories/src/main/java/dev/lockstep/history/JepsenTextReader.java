@@ -1,6 +1,6 @@
 package dev.lockstep.history;
 
-import dev.lockstep.history.internal.LogGuess;
+import dev.lockstep.history.internal.LogNote;
 import java.io.BufferedReader;
 import java.io.FilterReader;
 import java.io.IOException;
@@ -8,6 +8,8 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.EdnException;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.parser.Parser;
@@ -39,6 +41,10 @@ final class JepsenTextReader {
       Pattern.compile(
           "(?<!:type ):(?:invoke|ok|fail|info)\\t++:\\w|(?<!:type ):(?:invoke|ok|fail|info)"
               + " ++:(?:read|write|cas|txn|get|put|add|append)\\b|jepsen\\.(?:util|print)\\W++\\d++(?:\\s++:|\\s*+$)");
+
+  /** Matches an event that ends before its type is complete. */
+  private static final Pattern START_OF_EVENT =
+      Pattern.compile("\\s*+(?:\\d++|:[a-z]*+)\\s*+(?::[a-z]*+)?");
 
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*+m");
 
@@ -85,16 +91,29 @@ final class JepsenTextReader {
     int number = 1;
     HistoryEvent last = null;
     boolean endsWithOther = false;
-    for (String read = reader.readLine(); read != null; read = reader.readLine()) {
+    String next = reader.readLine();
+    while (next != null) {
+      String read = next;
+      next = reader.readLine();
+      boolean mayBeCut = next == null && end.last != '\n' && end.last != '\r';
       String line = read.indexOf('\033') < 0 ? read : COLOUR.matcher(read).replaceAll("");
       Matcher event = EVENT.matcher(line);
       isLog |= LOGGER_LINE.matcher(line).matches();
       last = null;
       endsWithOther = false;
       if (event.find() && (isLog || line.substring(0, event.start()).isBlank())) {
-        last = parseEvent(number, event, line.substring(event.end()), reader);
-        builder.add(last);
-        events++;
+        last = parseEvent(number, event, line.substring(event.end()));
+        if (last != null && !(mayBeCut && hasTruncatedValue(last))) {
+          builder.add(last);
+          events++;
+        } else if (mayBeCut) {
+          builder.cutOff(incomplete(number, /* isLast= */ true));
+          last = null;
+        } else {
+          throw incomplete(number, /* isLast= */ next == null);
+        }
+      } else if (mayBeCut && !isLog && events > 0 && START_OF_EVENT.matcher(line).matches()) {
+        builder.cutOff(incomplete(number, /* isLast= */ true));
       } else if (!line.isBlank()) {
         firstOther = others++ == 0 ? number : firstOther;
         if (DAMAGED_EVENT.matcher(line).find()) {
@@ -131,6 +150,17 @@ final class JepsenTextReader {
     }
   }
 
+  /**
+   * Returns whether a value is only the beginning of a literal, or of the argument that it repeats.
+   */
+  private boolean hasTruncatedValue(HistoryEvent event) {
+    String value = String.valueOf(event.value());
+    return Stream.concat(
+            Stream.of("nil", "true", "false"),
+            builder.openArgument(event.process()).map(Value::toString).stream())
+        .anyMatch(whole -> whole.length() > value.length() && whole.startsWith(value));
+  }
+
   private void noteDamage(int number) {
     firstDamagedLine = damagedLines++ == 0 ? number : firstDamagedLine;
   }
@@ -142,8 +172,9 @@ final class JepsenTextReader {
               .formatted(firstDamagedLine);
       boolean mayHideResponse =
           damagedLines > 1 || builder.hasOpenOperationBefore(firstDamagedLine);
-      builder.warn(reason);
-      builder.addGuess(damageGuess(reason, firstDamagedLine, mayHideResponse));
+      LogNote.Kind kind =
+          mayHideResponse ? LogNote.Kind.DAMAGED_ANSWER : LogNote.Kind.DAMAGED_OTHER_LINE;
+      builder.addNote(kind.note(reason, firstDamagedLine));
     }
   }
 
@@ -159,20 +190,20 @@ final class JepsenTextReader {
       String reason =
           "line %d has no line end, so its value may have been cut off. Add a line end if the value is complete, or else remove the line"
               .formatted(last.line());
-      builder.warn(reason);
-      builder.addGuess(damageGuess(reason, last.line(), true));
+      builder.addNote(LogNote.Kind.DAMAGED_ANSWER.note(reason, last.line()));
     }
   }
 
-  private HistoryEvent parseEvent(int number, Matcher event, String rest, BufferedReader reader)
+  /** Returns the event of a line, or null if the line ends too early. */
+  private @Nullable HistoryEvent parseEvent(int number, Matcher event, String rest)
       throws HistoryException, IOException {
     String process = event.group(1);
     ClojureCharSource text =
         new ClojureCharSource(
             new StringReader(rest), number, Math.clamp(rest.length(), 1, 1 << 15));
     try {
-      Object function = parser.nextValue(text);
-      Object value = parser.nextValue(text);
+      Object function = text.parseValue(parser);
+      Object value = text.parseValue(parser);
       if (!Parser.END_OF_INPUT.equals(function) && !Parser.END_OF_INPUT.equals(value)) {
         checkRest(number, event.group(2), text);
         return new HistoryEvent(
@@ -195,9 +226,11 @@ final class JepsenTextReader {
         throw new HistoryException(file, number, "this is not EDN: " + e.getMessage(), HINT);
       }
     }
-    reader.mark(1);
-    boolean isLast = reader.read() < 0;
-    throw new HistoryException(
+    return null;
+  }
+
+  private HistoryException incomplete(int number, boolean isLast) {
+    return new HistoryException(
         file,
         number,
         isLast
@@ -241,37 +274,5 @@ final class JepsenTextReader {
       last = count > 0 ? target[offset + count - 1] : last;
       return count;
     }
-  }
-
-  /**
-   * Returns a guess about a damaged line. In its alternative interpretation, all operations that
-   * completed with ok on that line or later are pending.
-   */
-  private static LogGuess<Operation> damageGuess(String reason, int line, boolean mayHideResponse) {
-    return new LogGuess<>(
-        reason,
-        mayHideResponse ? LogGuess.Kind.DAMAGED_ANSWER : LogGuess.Kind.DAMAGED_OTHER_LINE,
-        operations ->
-            operations.stream()
-                .map(operation -> pendingUnlessCompletedBefore(line, operation))
-                .toList());
-  }
-
-  private static Operation pendingUnlessCompletedBefore(int line, Operation operation) {
-    if (!operation.isOk() || operation.returnedLine() < line) {
-      return operation;
-    }
-    return new Operation(
-        operation.number(),
-        operation.process(),
-        operation.function(),
-        operation.key(),
-        operation.argument(),
-        Value.Nil.NIL,
-        Outcome.PENDING,
-        operation.invoked(),
-        Operation.NEVER,
-        operation.invokedLine(),
-        0);
   }
 }

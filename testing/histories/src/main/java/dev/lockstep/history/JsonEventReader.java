@@ -8,7 +8,6 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
@@ -54,27 +53,29 @@ final class JsonEventReader {
   /** The line on which the most recent event began. */
   private int eventLine = 1;
 
+  private boolean isInArray;
+
   private JsonEventReader(String file, JsonParser parser, HistoryBuilder builder) {
     this.file = file;
     this.parser = parser;
     this.builder = builder;
   }
 
-  static void read(String file, InputStream input, HistoryBuilder builder)
+  static void read(String file, LogInput input, HistoryBuilder builder)
       throws HistoryException, IOException {
     try (JsonParser parser = JSON.createParser(input)) {
-      read(file, parser, builder);
+      read(file, parser, input, builder);
     }
   }
 
-  static void read(String file, Reader input, HistoryBuilder builder)
+  static void read(String file, Reader text, LogInput input, HistoryBuilder builder)
       throws HistoryException, IOException {
-    try (JsonParser parser = JSON.createParser(input)) {
-      read(file, parser, builder);
+    try (JsonParser parser = JSON.createParser(text)) {
+      read(file, parser, input, builder);
     }
   }
 
-  private static void read(String file, JsonParser parser, HistoryBuilder builder)
+  private static void read(String file, JsonParser parser, LogInput input, HistoryBuilder builder)
       throws HistoryException, IOException {
     JsonEventReader events = new JsonEventReader(file, parser, builder);
     try {
@@ -85,13 +86,20 @@ final class JsonEventReader {
       throw new HistoryException(
           file, events.eventLine, "a number is too large to be read", HistoryLimits.HINT);
     } catch (JsonProcessingException e) {
+      HistoryException incomplete =
+          new HistoryException(
+              file,
+              events.eventLine,
+              "the line ends inside a JSON object; if the log was cut off while it was written,"
+                  + " remove this line",
+              HINT);
+      if (!parser.getParsingContext().inRoot()
+          && (input.hasEndedInsideLine() || (input.hasEnded() && events.isInArray))) {
+        builder.cutOff(incomplete);
+        return;
+      }
       if (isTruncation(e) || isTruncatedLiteral(e, parser)) {
-        throw new HistoryException(
-            file,
-            events.eventLine,
-            "the line ends inside a JSON object; if the log was cut off while it was written,"
-                + " remove this line",
-            HINT);
+        throw incomplete;
       }
       throw new HistoryException(
           file,
@@ -137,32 +145,19 @@ final class JsonEventReader {
   private void readEvents() throws IOException, HistoryException {
     JsonToken token = parser.nextToken();
     boolean array = token == JsonToken.START_ARRAY && builder.isEmpty();
+    isInArray = array;
     if (array) {
-      token = nextArrayToken();
+      token = parser.nextToken();
     }
     while (token != null && token != JsonToken.END_ARRAY) {
       if (token != JsonToken.START_OBJECT) {
         throw problem("an event must be a JSON object");
       }
       builder.add(readEvent());
-      token = array ? nextArrayToken() : parser.nextToken();
+      token = parser.nextToken();
     }
     if (array && (token == null || parser.nextToken() != null)) {
       throw problem("the file does not end with the array of events");
-    }
-  }
-
-  /** Returns the next token of the top-level array, and reports truncation between two events. */
-  private @Nullable JsonToken nextArrayToken() throws IOException, HistoryException {
-    try {
-      return parser.nextToken();
-    } catch (JsonProcessingException e) {
-      if (!isTruncation(e)) {
-        throw e;
-      }
-      throw problem(
-          "the file ends within its array of events; if the log was cut off while it was written,"
-              + " end it with ]");
     }
   }
 

@@ -1,11 +1,13 @@
 package dev.lockstep.history;
 
+import static dev.lockstep.history.TestHistories.assertCutOff;
 import static dev.lockstep.history.TestHistories.read;
 import static dev.lockstep.history.TestHistories.readText;
 import static dev.lockstep.history.TestHistories.rejection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.fixtures.TestData;
+import dev.lockstep.history.internal.LogNote;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -65,12 +67,13 @@ class HistoryFormatsTest {
   }
 
   @Test
-  void gzip_logs_are_read_and_truncated_ones_are_rejected() throws Exception {
+  void gzip_logs_are_read_and_truncated_ones_are_noticed() throws Exception {
     for (String text : List.of(JSON, EDN, TABLE)) {
       byte[] bytes = compressed(text);
 
       assertSame(read(Keys.FIELD, bytes));
-      assertThat(readError(Arrays.copyOf(bytes, bytes.length - 12)).problem())
+      assertCutOff(read(Keys.FIELD, Arrays.copyOf(bytes, bytes.length - 12)));
+      assertThat(readError(Arrays.copyOf(bytes, 12)).problem())
           .isEqualTo("the compressed file ends too early: it was cut off");
     }
   }
@@ -110,7 +113,8 @@ class HistoryFormatsTest {
         .isEqualTo("this line has two events");
     assertThat(readError("0 :invoke :write hello world\n").problem())
         .startsWith("unexpected text follows");
-    assertThat(readText("1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1").warnings())
+    assertThat(LogNote.among(readText("1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1").warnings()))
+        .map(LogNote::text)
         .containsExactly(
             "line 2 has no line end, so its value may have been cut off. Add a line end if the"
                 + " value is complete, or else remove the line");
@@ -207,7 +211,7 @@ class HistoryFormatsTest {
         "{:process 1, :type :invoke, :f :write, :value [1 2 | 5",
       })
   void error_for_a_truncated_edn_log_names_the_line_to_remove(String last, int line) {
-    HistoryException thrown = readError(EDN + last);
+    HistoryException thrown = readError(EDN + last + "\n");
 
     assertThat(thrown.problem())
         .isEqualTo(
@@ -218,7 +222,7 @@ class HistoryFormatsTest {
   @Test
   void error_for_a_truncated_text_log_names_the_line_to_remove() {
     for (String last : List.of("2\t:invoke", "2\t:invoke\t:write\t", "2\t:invoke\t:write\t[1")) {
-      HistoryException thrown = readError(TABLE + last);
+      HistoryException thrown = readError(TABLE + last + "\n");
 
       assertThat(thrown.problem()).contains("cut off");
       assertThat(thrown.line()).isEqualTo(5);

@@ -133,8 +133,7 @@ class HistoryReaderTest {
         "[1] | an event must be a map",
         "{:process 0 | the log ends inside a map; if it was cut off",
         "{:process 0 1} | this is not EDN: ",
-        "[{:process 0, :type :invoke, :f :get, :value [:a 1]} | the file ends within its list of"
-            + " events",
+        "( | the file ends within its list of events",
         "plain text | this line is not an operation",
       })
   void malformed_log_is_rejected_with_a_hint(String line, String problem) {
@@ -196,11 +195,8 @@ class HistoryReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ","})
-  void error_for_a_truncated_array_asks_for_the_closing_bracket(String end) {
-    HistoryException thrown = readError("[" + INVOKE + ",", OK + end);
-
-    assertThat(thrown.problem()).startsWith("the file ends within its array").endsWith("with ]");
-    assertThat(thrown.line()).isPositive();
+  void an_array_that_is_never_closed_counts_as_cut_off(String end) throws Exception {
+    TestHistories.assertCutOff(TestHistories.read("[" + INVOKE + ",", OK + end));
   }
 
   @ParameterizedTest

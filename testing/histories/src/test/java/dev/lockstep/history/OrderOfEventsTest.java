@@ -68,7 +68,7 @@ class OrderOfEventsTest {
 
   @Test
   void consistent_or_unparseable_timestamps_get_no_warning() throws Exception {
-    assertThat(warnings("time", "1;2;2;3")).isEmpty();
+    assertThat(warnings("time", "1;1;2;2")).isEmpty();
     assertThat(warnings("time", "\"noon\";{\"s\":2};true;\"1:2\"")).isEmpty();
     assertThat(
             TestHistories.read(

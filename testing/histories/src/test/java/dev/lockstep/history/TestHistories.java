@@ -3,6 +3,7 @@ package dev.lockstep.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.lockstep.history.internal.LogNote;
 import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.model.Model;
@@ -46,6 +47,12 @@ public final class TestHistories {
     assertThat(thrown).isNotNull();
     assertThat(thrown.hint()).isNotEmpty();
     return thrown;
+  }
+
+  /** Asserts that a history has operations, and says that the rest of its log is missing. */
+  public static void assertCutOff(History history) {
+    assertThat(history.operations()).isNotEmpty();
+    assertThat(LogNote.find(LogNote.Kind.CUT_OFF, history.warnings())).isPresent();
   }
 
   /** Returns a checker for an object that starts empty, with the default budget. */

@@ -1,4 +1,4 @@
-/** Assumptions that are made while reading a damaged or ambiguous log. */
+/** Facts about a log that its operations do not show, such as damage or an ambiguous order. */
 @NullMarked
 package dev.lockstep.history.internal;
 

@@ -8,6 +8,7 @@ import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.internal.verdict.GuessCheck;
+import dev.lockstep.history.internal.verdict.PairedValues;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
 import java.util.ArrayList;
@@ -79,11 +80,14 @@ public final class LinearizabilityChecker {
   public LinearizabilityReport explain(History history)
       throws HistoryException, InterruptedException {
     long deadline = System.nanoTime() + budget.time().toNanos();
+    GuessCheck.Checker<HistoryVerdict, InterruptedException> check =
+        other -> search(other, deadline).result().verdict();
+    if (model.isBuiltIn()) {
+      PairedValues.rejectIfMisread(history, check);
+    }
     LinearizabilityReport report = search(history, deadline);
     Linearizability found = report.result();
-    Optional<String> guess =
-        GuessCheck.<InterruptedException>findDecisiveGuess(
-            found.verdict(), history, other -> search(other, deadline).result().verdict());
+    Optional<String> guess = GuessCheck.findDecisiveGuess(found.verdict(), history, check);
     if (guess.isEmpty()) {
       return report;
     }

@@ -21,13 +21,15 @@ import java.util.function.Supplier;
  * @param hint the hint that accompanies these error messages
  * @param key returns the key of the object that an operation accesses
  * @param partitions returns the factory for the partitions of a history
+ * @param isBuiltIn whether the meaning of the operations is known from their names
  */
 record ModelSemantics(
     Function<Operation, Optional<String>> invocationProblem,
     Function<Operation, Optional<String>> responseProblem,
     String hint,
     Function<Operation, Value> key,
-    Function<History, PartitionFactory> partitions) {
+    Function<History, PartitionFactory> partitions,
+    boolean isBuiltIn) {
 
   /** Creates a partition from a key and its operations. */
   interface PartitionFactory {
@@ -44,7 +46,8 @@ record ModelSemantics(
         model::problemOfAnswer,
         "docs/reference/histories.md shows the operations of every model; --model picks another.",
         Operation::key,
-        history -> builtInPartitions(model, initial, history));
+        history -> builtInPartitions(model, initial, history),
+        /* isBuiltIn= */ true);
   }
 
   /** Describes a user-defined model, about which the search can assume nothing. */
@@ -54,7 +57,8 @@ record ModelSemantics(
         model::problemOfAnswer,
         "docs/reference/history-models.md says how operations reach a model of your own.",
         model::partition,
-        history -> customPartitions(model));
+        history -> customPartitions(model),
+        /* isBuiltIn= */ false);
   }
 
   private static PartitionFactory builtInPartitions(Model model, Value initial, History history) {

@@ -8,6 +8,7 @@ import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.internal.verdict.GuessCheck;
+import dev.lockstep.history.internal.verdict.PairedValues;
 import dev.lockstep.history.session.VersionGraph.Edge;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class SessionChecker {
    *     same key
    */
   public Sessions check(History history) throws HistoryException {
+    PairedValues.rejectIfMisread(history, other -> checkAsRead(other).verdict());
     Sessions found = checkAsRead(history);
     return GuessCheck.findDecisiveGuess(
                 found.verdict(), history, other -> checkAsRead(other).verdict())

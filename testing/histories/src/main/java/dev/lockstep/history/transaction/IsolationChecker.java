@@ -8,7 +8,6 @@ import dev.lockstep.history.internal.verdict.GuessCheck;
 import dev.lockstep.history.linearizability.Budget;
 import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,27 +110,13 @@ public final class IsolationChecker {
   public static Levels levels(Items items, History history, Budget budget) throws HistoryException {
     BudgetMeter meter = new BudgetMeter(budget);
     Levels found = IsolationLevelSearch.run(history, items == Items.LISTS, meter);
-    Map<History, Levels> ofOthers = new HashMap<>();
+
     Map<IsolationLevel, HistoryVerdict> verdicts = new EnumMap<>(found.verdicts());
-    Optional<String> guess = Optional.empty();
-    for (Map.Entry<IsolationLevel, HistoryVerdict> level : verdicts.entrySet()) {
-      Optional<String> decisiveGuess =
-          GuessCheck.findDecisiveGuess(
-              level.getValue(),
-              history,
-              other -> {
-                Levels known = ofOthers.get(other);
-                if (known == null) {
-                  known = IsolationLevelSearch.run(other, items == Items.LISTS, meter);
-                  ofOthers.put(other, known);
-                }
-                return known.verdicts().getOrDefault(level.getKey(), HistoryVerdict.INCONCLUSIVE);
-              });
-      if (decisiveGuess.isPresent()) {
-        level.setValue(HistoryVerdict.INCONCLUSIVE);
-        guess = decisiveGuess;
-      }
-    }
+    Optional<String> guess =
+        GuessCheck.withdrawGuessedVerdicts(
+            verdicts,
+            history,
+            other -> IsolationLevelSearch.run(other, items == Items.LISTS, meter).verdicts());
     return guess.isEmpty() ? found : new Levels(verdicts, undecided(history, guess));
   }
 

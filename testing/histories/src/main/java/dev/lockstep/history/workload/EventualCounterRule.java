@@ -4,9 +4,11 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
-import dev.lockstep.history.internal.AnnotatedOperations;
+import dev.lockstep.history.internal.LogNote;
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,10 +24,12 @@ import java.util.Set;
  */
 final class EventualCounterRule implements WorkloadRule {
 
-  private final Set<Operation> markedFinal;
+  /** The positions at which the marked operations were invoked. */
+  private final Set<Integer> markedFinal = new HashSet<>();
 
   EventualCounterRule(History history) {
-    markedFinal = AnnotatedOperations.markedFinal(history.operations());
+    LogNote.find(LogNote.Kind.FINAL_READS, history.warnings())
+        .ifPresent(note -> Arrays.stream(note.numbers()).forEach(markedFinal::add));
   }
 
   @Override
@@ -38,7 +42,9 @@ final class EventualCounterRule implements WorkloadRule {
     boolean hasFinalRead = false;
     for (Operation read : reads) {
       boolean isFinal =
-          markedFinal.isEmpty() ? read.equals(reads.getLast()) : markedFinal.contains(read);
+          markedFinal.isEmpty()
+              ? read.equals(reads.getLast())
+              : markedFinal.contains(read.invoked());
       boolean mayBeFinal = markedFinal.isEmpty() && read.equals(lastOfProcess.get(read.process()));
       hasFinalRead |= isFinal;
       if (!checkRange(read, adds, findings)) {
@@ -73,7 +79,7 @@ final class EventualCounterRule implements WorkloadRule {
     return false;
   }
 
-  private static void checkSum(
+  private void checkSum(
       Operation read,
       boolean isFinal,
       CounterAdds adds,
@@ -100,6 +106,8 @@ final class EventualCounterRule implements WorkloadRule {
           ("the unanswered adds have too many different sums to check the read in %s; add smaller"
                   + " numbers")
               .formatted(read.lines()));
+    } else if (isFinal && markedFinal.isEmpty()) {
+      findings.addViolationAtEnd("wrong-sum", "a final read " + problem, read);
     } else if (isFinal) {
       findings.addViolation("wrong-sum", "a final read " + problem, read);
     } else {

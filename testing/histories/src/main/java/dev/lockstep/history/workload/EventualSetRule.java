@@ -36,7 +36,7 @@ final class EventualSetRule implements WorkloadRule {
         continue;
       }
       if (missing.getFirst().isBefore(last)) {
-        findings.addViolation(
+        findings.addViolationAtEnd(
             "lost",
             WorkloadFindings.show(value) + " was added, and the last read lacks it",
             last,

@@ -46,14 +46,13 @@ record SetFullRule(boolean staleReads) implements WorkloadRule {
       Value value = element.getKey();
       Observations seen = element.getValue();
       if (seen.lastWith < reads.size() - 1) {
-        if (seen.known.isBefore(reads.getLast())) {
-          findings.addViolation(
-              "lost",
-              WorkloadFindings.show(value) + " was in the set, and the last read lacks it",
-              reads.getLast(),
-              seen.known);
-        } else {
+        String lost = WorkloadFindings.show(value) + " was in the set, and the last read lacks it";
+        if (!seen.known.isBefore(reads.getLast())) {
           late.add(value);
+        } else if (staleReads) {
+          findings.addViolationAtEnd("lost", lost, reads.getLast(), seen.known);
+        } else {
+          findings.addViolation("lost", lost, reads.getLast(), seen.known);
         }
       } else if (seen.lastWithout >= 0 && seen.known.isBefore(reads.get(seen.lastWithout))) {
         if (staleReads) {

@@ -120,7 +120,7 @@ final class TotalQueueRule implements WorkloadRule {
               : "; unanswered dequeues explain only %d of %d such values"
                   .formatted(unanswered.size(), gone.size());
       for (Operation enqueue : gone) {
-        findings.addViolation(
+        findings.addViolationAtEnd(
             "lost",
             WorkloadFindings.show(enqueue.argument())
                 + " was enqueued and never came out"

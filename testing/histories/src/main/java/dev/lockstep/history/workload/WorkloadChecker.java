@@ -5,6 +5,7 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.internal.verdict.GuessCheck;
+import dev.lockstep.history.internal.verdict.PairedValues;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -110,6 +111,7 @@ public final class WorkloadChecker {
    * @throws HistoryException if an operation is malformed or does not belong to the workload
    */
   public WorkloadResult check(History history) throws HistoryException {
+    PairedValues.rejectIfMisread(history, other -> checkAsRead(other).verdict());
     WorkloadResult found = checkAsRead(history);
     return GuessCheck.findDecisiveGuess(
             found.verdict(), history, other -> checkAsRead(other).verdict())

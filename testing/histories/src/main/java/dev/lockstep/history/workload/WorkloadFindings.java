@@ -6,6 +6,7 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.LogNote;
 import dev.lockstep.history.picture.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ final class WorkloadFindings {
       "docs/reference/history-workloads.md shows the operations of every workload.";
 
   private final History history;
+  private final boolean isCutOff;
   private final SortedMap<String, Long> counts = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
   private final List<String> undecided = new ArrayList<>();
@@ -31,6 +33,7 @@ final class WorkloadFindings {
 
   WorkloadFindings(History history) {
     this.history = history;
+    isCutOff = LogNote.find(LogNote.Kind.CUT_OFF, history.warnings()).isPresent();
   }
 
   void beginKey(Value key) {
@@ -41,6 +44,18 @@ final class WorkloadFindings {
   void addViolation(String name, String sentence, Operation... operations) {
     if (counts.merge(name, 1L, Long::sum) <= WorkloadResult.KEPT) {
       violations.add(new Violation(name, prefix + sentence, List.of(operations)));
+    }
+  }
+
+  /**
+   * Adds a finding that later operations could clear, so that it is a violation only in a complete
+   * log.
+   */
+  void addViolationAtEnd(String name, String sentence, Operation... operations) {
+    if (isCutOff) {
+      addUndecided(sentence + ", but the end of the log is missing");
+    } else {
+      addViolation(name, sentence, operations);
     }
   }
 

@@ -10,7 +10,7 @@ import dev.lockstep.history.SimulatedClients;
 import dev.lockstep.history.SimulatedClients.Call;
 import dev.lockstep.history.TestHistories;
 import dev.lockstep.history.Value;
-import dev.lockstep.history.internal.AnnotatedOperations;
+import dev.lockstep.history.internal.LogNote;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -152,9 +152,10 @@ class CountersByDefinitionTest {
                   .skip(Math.max(0, all.size() - 3))
                   .filter(one -> marks && random.nextBoolean())
                   .collect(Collectors.toSet());
-          History history =
-              new History(
-                  "random", new AnnotatedOperations<>(all, List.of(), marked), 0, List.of());
+          LogNote note =
+              LogNote.Kind.FINAL_READS.note(
+                  "", marked.stream().mapToInt(Operation::invoked).toArray());
+          History history = new History("random", all, 0, List.of(note.serialize()));
           HistoryVerdict expected = eventualVerdict(history, marked);
           seen.add(expected);
           assertThat(WorkloadChecker.pnCounter().check(history).verdict())

@@ -4,11 +4,14 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
+import dev.lockstep.history.internal.check.HistoryCode;
+import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.linearizability.LinearizabilityReport;
 import dev.lockstep.history.model.ObjectModel;
 import dev.lockstep.history.picture.Words;
+import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -29,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A sequential model of an object that is defined by a TLA+ module, for linearizability checking.
@@ -76,6 +80,46 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
     this.spec = spec;
     values = new LoggedValues(spec.modelValues());
     initial = spec.initialStates().stream().map(SpecModel::state).distinct().toList();
+  }
+
+  /**
+   * Begins a check of linearizability for the object that a module describes. If the module turns
+   * out to be wrong, the check throws a {@link HistoryException} whose cause is a {@link
+   * SpecException}.
+   *
+   * @throws SpecException if the configuration is malformed
+   */
+  public static HistoryRequest.Builder request(SpecSource source) throws SpecException {
+    HistoryRequest.Builder request =
+        HistoryRequest.linearizabilityBy(
+            (history, budget, threads) -> {
+              try {
+                return check(source, history, budget, threads);
+              } catch (SpecException e) {
+                throw causedBy(e, e.file(), e.line());
+              } catch (IOException e) {
+                throw causedBy(e, history.name(), 0);
+              }
+            });
+    Configuration configuration = Configuration.of(source);
+    List<String> unchecked =
+        Stream.of("INVARIANT", "PROPERTY")
+            .flatMap(keyword -> configuration.names(keyword).stream())
+            .toList();
+    return unchecked.isEmpty()
+        ? request
+        : request.warning(
+            HistoryCode.UNCHECKED_CONFIGURATION.with(
+                "a history is not checked against the invariants and properties of the"
+                    + " configuration: "
+                    + String.join(", ", unchecked)));
+  }
+
+  private static HistoryException causedBy(Exception cause, String file, int line) {
+    HistoryException problem =
+        new HistoryException(file, line, String.valueOf(cause.getMessage()), "");
+    problem.initCause(cause);
+    return problem;
   }
 
   /**

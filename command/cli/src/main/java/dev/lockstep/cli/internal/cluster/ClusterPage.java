@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 final class ClusterPage {
 
   private static final String DIAGRAM_RESOURCES = "/dev/lockstep/report/";
-  private static final String TIMELINE_RESOURCES = "/dev/lockstep/cli/internal/history/";
+  private static final String TIMELINE_RESOURCES = "/dev/lockstep/timeline/internal/";
   private static final HtmlReportTemplate PAGE =
       new HtmlReportTemplate(
           "cluster",

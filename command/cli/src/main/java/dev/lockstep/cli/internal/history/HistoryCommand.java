@@ -12,18 +12,17 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
-import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.Fault;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryReader;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.check.HistoryRequest;
+import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.history.linearizability.Budget;
-import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.session.Guarantee;
-import dev.lockstep.history.session.SessionChecker;
 import dev.lockstep.history.session.VersionOrder;
 import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationLevel;
@@ -205,12 +204,6 @@ public final class HistoryCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
 
-  /** The check that the options select, applied to each history. */
-  interface Check {
-    HistoryReport of(History history)
-        throws HistoryException, SpecException, IOException, InterruptedException;
-  }
-
   @Override
   public Integer call() throws Exception {
     if (budgetStates < 1 || budgetSeconds < 1 || jobs < 1) {
@@ -223,30 +216,35 @@ public final class HistoryCommand implements Callable<Integer> {
     OutputFile.check(page.file);
     opening.check(page.file.or(() -> svg), "--report");
     Optional<Model> object = Model.of(model);
-    Check check = check(object);
+    HistoryRequest.Builder builder = requestFor(object);
     checkOptions(object.isPresent() || specOptions.isGiven());
-    Keys keys = independent ? Keys.PAIR : object.map(Model::keys).orElse(Keys.FIELD);
-    List<HistoryReport> reports = Collections.synchronizedList(new ArrayList<>());
+    HistoryRequest request =
+        (independent ? builder.keys(Keys.PAIR) : builder)
+            .budget(new Budget(budgetStates, Duration.ofSeconds(budgetSeconds)))
+            .threads(jobs)
+            .strict(rule.isStrict())
+            .build();
+    List<HistoryResult> results = Collections.synchronizedList(new ArrayList<>());
     List<InputException> errors = Collections.synchronizedList(new ArrayList<>());
-    output.setPartialDocument(() -> document(output.document(), reports, errors));
-    output.phases().onEarlyEnd((cause, members) -> reportEarlyEnd(cause, members, reports, errors));
-    check(check, keys, reports, errors);
-    draw(reports);
-    if (page.write(modelName(), reports, errors, output)) {
+    output.setPartialDocument(() -> document(output.document(), results, errors));
+    output.phases().onEarlyEnd((cause, members) -> reportEarlyEnd(cause, members, results, errors));
+    check(request, results, errors);
+    draw(results);
+    if (page.write(modelName(), errors, output)) {
       opening.show(page.file.orElseThrow(), output);
     }
-    writeJUnit(reports, errors);
-    Verdict worst = Verdict.worstOf(reports.stream().map(HistoryReport::verdict).toList());
+    writeJUnit(results, errors);
+    Verdict worst = Verdict.worstOf(results.stream().map(HistoryCommand::verdictOf).toList());
     if (output.isJson()) {
       output.print(
-          document(errors.isEmpty() ? output.document(worst) : output.document(), reports, errors));
+          document(errors.isEmpty() ? output.document(worst) : output.document(), results, errors));
     }
     return errors.isEmpty() ? worst.exitCode() : ExitCode.BAD_INPUT;
   }
 
-  private void writeJUnit(List<HistoryReport> reports, List<InputException> errors) {
+  private void writeJUnit(List<HistoryResult> results, List<InputException> errors) {
     if (junit.isPresent()) {
-      output.save(junit.get(), () -> HistoryXml.write(junit.get(), reports, errors));
+      output.save(junit.get(), () -> HistoryXml.write(junit.get(), results, errors));
     }
   }
 
@@ -254,60 +252,45 @@ public final class HistoryCommand implements Callable<Integer> {
    * Reports each history that has no result yet as inconclusive, when the verb is terminated early.
    */
   private void reportEarlyEnd(
-      String cause, ObjectNode members, List<HistoryReport> done, List<InputException> errors) {
-    List<HistoryReport> reports = new ArrayList<>(done);
+      String cause, ObjectNode members, List<HistoryResult> done, List<InputException> errors) {
+    List<HistoryResult> results = new ArrayList<>(done);
     List<InputException> unread = List.copyOf(errors);
-    for (Path file : files.subList(reports.size() + unread.size(), files.size())) {
-      ObjectNode json = members.objectNode().put("exhausted", cause).put("skipped", 0);
-      json.putArray("warnings");
-      List<String> lines = List.of(HistoryReport.notDecided(cause));
-      reports.add(
-          new HistoryReport(
-              file.toString(),
-              Verdict.INCONCLUSIVE,
-              "not checked",
-              lines,
-              json,
-              Optional.empty(),
-              List.of()));
-      if (!output.isJson()) {
-        print(reports.getLast());
-      }
+    for (Path file : files.subList(results.size() + unread.size(), files.size())) {
+      results.add(HistoryResult.notChecked(file.toString(), cause));
+      show(results.getLast());
     }
-    document(members, reports, unread);
-    writeJUnit(reports, unread);
-    page.write(modelName(), reports, unread, output);
+    document(members, results, unread);
+    writeJUnit(results, unread);
+    page.write(modelName(), unread, output);
   }
 
   /** Checks all files. An unreadable file does not prevent the others from being checked. */
   private void check(
-      Check check, Keys keys, List<HistoryReport> reports, List<InputException> errors)
+      HistoryRequest request, List<HistoryResult> results, List<InputException> errors)
       throws InputException, SpecException, InterruptedException {
     for (Path file : files) {
       InputException error;
       try (ProgressLine progress = output.progress()) {
         progress.show(
             "%s, history %d of %d"
-                .formatted(file, reports.size() + errors.size() + 1, files.size()));
+                .formatted(file, results.size() + errors.size() + 1, files.size()));
         long started = System.nanoTime();
         Activity phase = output.phases().follow(file + " was read");
         List<Fault> faults = new ArrayList<>();
-        History history = read(file, keys, faults);
+        History history = read(file, request.keys(), faults);
         phase.markPrepared();
         Activity.enter(file + " was checked");
-        HistoryReport found = check.of(history).withWarnings(history.warnings());
-        HistoryReport report = found.finish(rule, Duration.ofNanos(System.nanoTime() - started));
+        HistoryResult result = request.check(history, faults, started);
         progress.clear();
-        report.json().put("skipped", history.skipped());
-        reports.add(report);
-        output.phases().recordVerdict(report.verdict());
+        results.add(result.withoutTimeline());
+        output.phases().recordVerdict(verdictOf(result));
         output.phases().begin(PhaseTracker.REPORTING);
-        page.add(history, faults, report);
-        if (!output.isJson()) {
-          print(report);
-        }
+        show(result);
         continue;
       } catch (HistoryException e) {
+        if (e.getCause() instanceof SpecException ofModel) {
+          throw ofModel;
+        }
         error = InputException.at(e.file(), e.line(), e.column(), e.problem()).hint(e.hint());
       } catch (IOException e) {
         error = InputException.ofFile(file, e);
@@ -332,7 +315,8 @@ public final class HistoryCommand implements Callable<Integer> {
         : HistoryReader.read(file, keys, faults::add);
   }
 
-  private Check check(Optional<Model> object) throws InputException, SpecException {
+  private HistoryRequest.Builder requestFor(Optional<Model> object)
+      throws InputException, SpecException {
     if (model.isEmpty() != specOptions.isGiven()) {
       throw InputException.of(
               specOptions.isGiven()
@@ -343,38 +327,25 @@ public final class HistoryCommand implements Callable<Integer> {
     Optional<SpecSource> source = specOptions.sourceWithOptionalConfig();
     Optional<WorkloadChecker> workload = workloads.checker(model);
     if (workload.isPresent()) {
-      return history -> WorkloadReport.of(history, workload.get().check(history));
+      return HistoryRequest.workload(workload.get());
     }
-    Budget budget = new Budget(budgetStates, Duration.ofSeconds(budgetSeconds));
     if (source.isPresent()) {
-      return history ->
-          LinearizabilityFormatter.linearizability(
-              history, SpecModel.check(source.get(), history, budget, jobs), svg.isPresent());
+      return SpecModel.request(source.get());
     }
     if (object.isPresent()) {
-      LinearizabilityChecker checker =
-          new LinearizabilityChecker(
-              object.get(), initial.map(HistoryCommand::value).orElse(Value.Nil.NIL), budget, jobs);
-      return history ->
-          LinearizabilityFormatter.linearizability(
-              history, checker.explain(history), svg.isPresent());
+      return HistoryRequest.linearizability(
+          object.get(), initial.map(HistoryCommand::value).orElse(Value.Nil.NIL));
     }
     return switch (model) {
-      case LIST_APPEND -> isolation.check(IsolationChecker.Items.LISTS, budget);
-      case RW_REGISTER -> isolation.check(IsolationChecker.Items.REGISTERS, budget);
-      case SESSIONS -> {
-        SessionChecker checker =
-            new SessionChecker(guarantees(), versionOrder.orElse(VersionOrder.ANY));
-        yield history -> SessionReport.of(history, checker);
-      }
+      case LIST_APPEND -> isolation.request(IsolationChecker.Items.LISTS);
+      case RW_REGISTER -> isolation.request(IsolationChecker.Items.REGISTERS);
+      case SESSIONS -> HistoryRequest.sessions(guarantees(), versionOrder.orElse(VersionOrder.ANY));
       default -> throw unknownName("model", model, MODELS);
     };
   }
 
   private Set<Guarantee> guarantees() throws InputException {
-    if (guarantees.isEmpty()) {
-      return EnumSet.allOf(Guarantee.class);
-    }
+
     Set<Guarantee> chosen = EnumSet.noneOf(Guarantee.class);
     for (String word : guarantees) {
       chosen.add(Guarantee.of(word).orElseThrow(() -> unknownName("guarantee", word, GUARANTEES)));
@@ -425,28 +396,24 @@ public final class HistoryCommand implements Callable<Integer> {
     }
   }
 
-  private void print(HistoryReport report) {
-    output.line(
-        report.name()
-            + ": "
-            + Verdicts.text(output.style(), report.verdict())
-            + output
-                .style()
-                .dim(
-                    " (" + report.figures() + ", " + TextFormats.duration(report.elapsed()) + ")"));
-    report.lines().forEach(output::line);
-    report
-        .warnings()
-        .forEach(text -> output.line("  " + output.style().unsure("warning: ") + text));
+  private static Verdict verdictOf(HistoryResult result) {
+    return Verdicts.of(result.assessment().outcome());
   }
 
-  private void draw(List<HistoryReport> reports)
+  private void show(HistoryResult result) {
+    page.add(result);
+    if (!output.isJson()) {
+      result.print(output);
+    }
+  }
+
+  private void draw(List<HistoryResult> results)
       throws IOException, InputException, InterruptedException {
     if (svg.isEmpty()) {
       return;
     }
     Optional<String> picture =
-        reports.stream().flatMap(report -> report.picture().stream()).findFirst();
+        results.stream().flatMap(result -> result.picture().stream()).findFirst();
     if (picture.isEmpty()) {
       output.note("nothing to draw: no violation of linearizability was found");
       return;
@@ -462,16 +429,10 @@ public final class HistoryCommand implements Callable<Integer> {
   }
 
   private ObjectNode document(
-      ObjectNode document, List<HistoryReport> reports, List<InputException> errors) {
+      ObjectNode document, List<HistoryResult> results, List<InputException> errors) {
     document.put("model", modelName());
     ArrayNode histories = document.putArray("histories");
-    for (HistoryReport report : List.copyOf(reports)) {
-      ObjectNode node = histories.addObject();
-      node.put("file", report.name())
-          .put("verdict", TextFormats.word(report.verdict()))
-          .put("seconds", report.elapsed().toMillis() / 1000.0);
-      node.setAll(report.json());
-    }
+    List.copyOf(results).forEach(result -> histories.add(result.toJson()));
     for (InputException error : List.copyOf(errors)) {
       ObjectNode node = histories.addObject();
       node.put("file", error.file()).put("line", error.line());

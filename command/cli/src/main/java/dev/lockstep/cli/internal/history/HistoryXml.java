@@ -7,7 +7,9 @@ import dev.lockstep.cli.internal.output.JUnitXml.Case;
 import dev.lockstep.cli.internal.output.JUnitXml.Problem;
 import dev.lockstep.cli.internal.output.JUnitXml.Suite;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,30 +24,31 @@ final class HistoryXml {
   private HistoryXml() {}
 
   /** Writes {@code file} atomically. */
-  static void write(Path file, List<HistoryReport> reports, List<InputException> unreadable)
+  static void write(Path file, List<HistoryResult> results, List<InputException> unreadable)
       throws IOException, InputException {
     OutputFile.check(file);
     List<Case> cases = new ArrayList<>();
-    for (HistoryReport report : reports) {
+    for (HistoryResult result : results) {
       cases.add(
           new Case(
               "history",
-              report.name(),
-              Optional.of(report.elapsed()),
-              problem(report),
-              report.warnings()));
+              result.name(),
+              Optional.of(result.elapsed()),
+              problem(result),
+              result.assessment().warningTexts()));
     }
     unreadable.forEach(error -> cases.add(Case.unreadable("history", error.file(), error.text())));
     JUnitXml.write(file, List.of(new Suite("histories", Optional.empty(), cases)));
   }
 
-  private static Optional<Problem> problem(HistoryReport report) {
-    Verdict verdict = report.verdict();
+  private static Optional<Problem> problem(HistoryResult result) {
+    Verdict verdict = Verdicts.of(result.assessment().outcome());
     if (verdict == Verdict.HOLDS) {
       return Optional.empty();
     }
-    String first = report.lines().isEmpty() ? "" : report.lines().getFirst().strip();
+    String first = result.explanation().isEmpty() ? "" : result.explanation().getFirst().strip();
     return Optional.of(
-        new Problem(verdict, TextFormats.word(verdict), first, String.join("\n", report.lines())));
+        new Problem(
+            verdict, TextFormats.word(verdict), first, String.join("\n", result.explanation())));
   }
 }

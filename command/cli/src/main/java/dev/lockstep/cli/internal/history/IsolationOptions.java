@@ -1,13 +1,13 @@
 package dev.lockstep.cli.internal.history;
 
 import dev.lockstep.cli.internal.error.InputException;
-import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.internal.check.AllowedAnomaly;
+import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.AnomalyKind;
-import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
-import dev.lockstep.history.transaction.Levels;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,32 +81,24 @@ final class IsolationOptions {
     }
   }
 
-  HistoryCommand.Check check(Items items, Budget budget) throws InputException {
+  HistoryRequest.Builder request(Items items) throws InputException {
     if (strongest) {
       if (consistency.isPresent() || !allow.isEmpty()) {
         throw InputException.of("--strongest decides every level as it is defined")
             .hint("Leave out --consistency and --allow, which ask about one level.");
       }
-      IsolationChecker weakest =
-          new IsolationChecker(items, IsolationLevel.READ_UNCOMMITTED, budget);
-      return history -> {
-        Levels levels = IsolationChecker.levels(items, history, budget);
-        boolean onlyWeakest = levels.strongest().equals(List.of(IsolationLevel.READ_UNCOMMITTED));
-        return IsolationReport.of(history, levels)
-            .withWarnings(onlyWeakest ? weakest.warnings(history) : List.of());
-      };
+      return HistoryRequest.strongestLevel(items);
     }
-    String word = consistency.orElse(IsolationLevel.SERIALIZABLE.word());
+    String word = consistency.orElse(HistoryRequest.DEFAULT_LEVEL.word());
     IsolationLevel level =
         IsolationLevel.of(word)
             .orElseThrow(
                 () -> HistoryCommand.unknownName("consistency", word, HistoryCommand.LEVELS));
-    IsolationChecker checker = allowing(new IsolationChecker(items, level, budget));
-    return history -> IsolationReport.of(history, checker, level, allow);
+    return HistoryRequest.isolation(items, level, allowedAnomalies());
   }
 
-  private IsolationChecker allowing(IsolationChecker strict) throws InputException {
-    IsolationChecker checker = strict;
+  private List<AllowedAnomaly> allowedAnomalies() throws InputException {
+    List<AllowedAnomaly> anomalies = new ArrayList<>();
     for (String word : allow) {
       Allowed allowed = ANOMALIES.get(word.replace(' ', '-'));
       if (allowed == null) {
@@ -117,8 +109,8 @@ final class IsolationOptions {
         throw HistoryCommand.unknownName("anomaly", word, anomalyNames())
             .hint("There are: " + kinds + ". A cycle may end in -process or -realtime.");
       }
-      checker = checker.allowing(allowed.kind(), allowed.order());
+      anomalies.add(new AllowedAnomaly(word, allowed.kind(), allowed.order()));
     }
-    return checker;
+    return anomalies;
   }
 }

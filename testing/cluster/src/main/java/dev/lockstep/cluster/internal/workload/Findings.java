@@ -9,7 +9,9 @@ import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.Message;
 import dev.lockstep.cluster.internal.protocol.MissingElement;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.history.Operation;
+import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.history.workload.Violation;
 import java.util.ArrayList;
@@ -63,6 +65,12 @@ final class Findings {
 
   List<Call> callsOf(Stream<Operation> operations) {
     return operations.map(operation -> calls.get(operation.number())).toList();
+  }
+
+  /** Adds the reason and the warnings of a history check. The caller describes its violations. */
+  void addLimitsOf(HistoryResult result) {
+    result.assessment().reason().map(Diagnostic::text).ifPresent(undecided::add);
+    warnings.addAll(result.assessment().warningTexts());
   }
 
   void undecided(String sentence) {

@@ -8,11 +8,10 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.check.HistoryRequest;
+import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.history.internal.verdict.ObservedWrite;
-import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.linearizability.Failure;
-import dev.lockstep.history.linearizability.Linearizability;
-import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.model.Model;
 import java.time.Duration;
 import java.util.Comparator;
@@ -66,14 +65,12 @@ final class LinearizableStoreWorkload extends CheckedWorkload {
   @Override
   void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings)
       throws HistoryException, InterruptedException {
-    Linearizability result =
-        new LinearizabilityChecker(
-                Model.CAS_REGISTER,
-                Value.Nil.NIL,
-                new Budget(Budget.DEFAULT.configurations(), budget),
-                Runtime.getRuntime().availableProcessors())
+    HistoryResult result =
+        HistoryRequest.linearizability(Model.CAS_REGISTER)
+            .timeLimit(budget)
+            .build()
             .check(Calls.history(calls, LinearizableStoreWorkload::meaning));
-    result.exhausted().ifPresent(findings::undecided);
+    findings.addLimitsOf(result);
     result.failure().ifPresent(failure -> report(failure, findings));
   }
 

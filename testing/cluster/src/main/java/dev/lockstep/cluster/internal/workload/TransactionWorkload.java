@@ -9,10 +9,9 @@ import dev.lockstep.cluster.internal.protocol.MessageBodies;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Value;
-import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.internal.check.HistoryRequest;
+import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.history.transaction.Anomaly;
-import dev.lockstep.history.transaction.Isolation;
-import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.transaction.Transaction;
@@ -104,18 +103,21 @@ final class TransactionWorkload extends CheckedWorkload {
 
   @Override
   void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings)
-      throws HistoryException {
+      throws HistoryException, InterruptedException {
     History history =
         Calls.history(
             calls,
             call ->
                 new Calls.Meaning(
                     "txn", Calls.argument(call, "txn"), Calls.result(call, "txn"), call.outcome()));
-    Budget budgetPerLevel =
-        new Budget(Budget.DEFAULT.configurations(), budget.dividedBy(levels.size()));
+    Duration timePerLevel = budget.dividedBy(levels.size());
     for (IsolationLevel level : levels) {
-      Isolation result = new IsolationChecker(items, level, budgetPerLevel).check(history);
-      result.exhausted().ifPresent(findings::undecided);
+      HistoryResult result =
+          HistoryRequest.isolation(items, level, List.of())
+              .timeLimit(timePerLevel)
+              .build()
+              .check(history);
+      findings.addLimitsOf(result);
       Set<String> reported = new HashSet<>();
       for (Anomaly anomaly : result.anomalies()) {
         if (level.excludes(anomaly) && reported.add(anomaly.name())) {

@@ -7,6 +7,8 @@ import dev.lockstep.cluster.internal.protocol.MessageBodies;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.check.HistoryRequest;
+import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.history.workload.WorkloadChecker;
 import java.time.Duration;
 import java.util.List;
@@ -33,13 +35,16 @@ final class UniqueIdsWorkload extends CheckedWorkload {
 
   @Override
   void check(List<Call> calls, List<String> nodes, Duration budget, Findings findings)
-      throws HistoryException {
+      throws HistoryException, InterruptedException {
     History history =
         Calls.history(
             calls,
             call ->
                 new Calls.Meaning(
                     "generate", Value.Nil.NIL, Calls.result(call, "id"), call.outcome()));
-    WorkloadChecker.uniqueIds().check(history).violations().forEach(findings::violation);
+    HistoryResult result =
+        HistoryRequest.workload(WorkloadChecker.uniqueIds()).build().check(history);
+    findings.addLimitsOf(result);
+    result.violations().forEach(findings::violation);
   }
 }

@@ -3,72 +3,119 @@ package dev.lockstep.history.internal.verdict;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
-import dev.lockstep.history.Operation;
-import dev.lockstep.history.internal.AnnotatedOperations;
-import dev.lockstep.history.internal.LogGuess;
+import dev.lockstep.history.internal.LogNote;
+import dev.lockstep.history.internal.LogNote.Kind;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * Tests whether a verdict depends on a {@link LogGuess}, which is an assumption about how to
- * interpret an ambiguous log. Every checker runs this test before it returns its verdict.
+ * Tests whether a verdict depends on a guess about a damaged or ambiguous log, which a {@link
+ * LogNote} describes. Every checker runs this test before it returns its verdict.
  */
 public final class GuessCheck {
 
   /**
    * Checks a history without regard to guesses.
    *
+   * @param <R> the result of the check
    * @param <E> an additional exception that the checker throws
    */
   @FunctionalInterface
-  public interface VerdictFunction<E extends Exception> {
-    /** Returns the verdict on the history. */
-    HistoryVerdict apply(History history) throws HistoryException, E;
+  public interface Checker<R, E extends Exception> {
+    /** Returns the result for the history. */
+    R apply(History history) throws HistoryException, E;
   }
 
   private GuessCheck() {}
 
   /** Returns the reason of the first guess on which the verdict depends, if there is one. */
   public static <E extends Exception> Optional<String> findDecisiveGuess(
-      HistoryVerdict verdict, History history, VerdictFunction<E> check)
+      HistoryVerdict verdict, History history, Checker<HistoryVerdict, E> check)
       throws HistoryException, E {
-    for (LogGuess<Operation> guess : guessesOf(history)) {
+    if (verdict == HistoryVerdict.INCONCLUSIVE) {
+      return Optional.empty();
+    }
+    boolean holds = verdict == HistoryVerdict.HOLDS;
+    History certain = history;
+    for (LogNote note : LogNote.among(history.warnings())) {
       boolean isValid =
-          switch (verdict) {
-            case INCONCLUSIVE -> true;
-            case VIOLATED -> check.apply(alternativeHistory(guess, history)) == verdict;
-            case HOLDS ->
-                switch (guess.kind()) {
-                  case AMBIGUOUS -> check.apply(alternativeHistory(guess, history)) == verdict;
-                  case DAMAGED_ANSWER -> false;
-                  case DAMAGED_OTHER_LINE -> true;
-                };
+          switch (note.kind()) {
+            case DAMAGED_ANSWER, DAMAGED_OTHER_LINE -> {
+              if (holds) {
+                yield note.kind() == Kind.DAMAGED_OTHER_LINE;
+              }
+              certain = AlternativeHistories.answeredBefore(note.numbers()[0], certain);
+              yield check.apply(certain) == verdict;
+            }
+            // If the file is out of order, the missing events may have happened before the others.
+            case CUT_OFF -> !holds && LogNote.find(Kind.OTHER_ORDER, history.warnings()).isEmpty();
+            case OTHER_ORDER ->
+                check.apply(AlternativeHistories.sorted(note.numbers(), certain)) == verdict;
+            case EQUAL_TIMES ->
+                holds
+                    || isAnyViolated(AlternativeHistories.relaxed(note.numbers(), certain), check);
+            case FINAL_READS -> true;
           };
       if (!isValid) {
-        return Optional.of(guess.reason());
+        return Optional.of(note.text());
       }
     }
     return Optional.empty();
   }
 
+  /**
+   * Makes each of several verdicts inconclusive if it depends on a guess, and returns the reason of
+   * such a guess. Each alternative history is checked only once.
+   */
+  public static <K> Optional<String> withdrawGuessedVerdicts(
+      Map<K, HistoryVerdict> verdicts,
+      History history,
+      Checker<Map<K, HistoryVerdict>, RuntimeException> check)
+      throws HistoryException {
+    Map<History, Map<K, HistoryVerdict>> ofOthers = new HashMap<>();
+    Optional<String> reason = Optional.empty();
+    for (Map.Entry<K, HistoryVerdict> entry : verdicts.entrySet()) {
+      Optional<String> guess =
+          findDecisiveGuess(
+              entry.getValue(),
+              history,
+              other -> {
+                Map<K, HistoryVerdict> known = ofOthers.get(other);
+                if (known == null) {
+                  known = check.apply(other);
+                  ofOthers.put(other, known);
+                }
+                return known.getOrDefault(entry.getKey(), HistoryVerdict.INCONCLUSIVE);
+              });
+      if (guess.isPresent()) {
+        entry.setValue(HistoryVerdict.INCONCLUSIVE);
+        reason = guess;
+      }
+    }
+    return reason;
+  }
+
   /** Returns the reasons of all guesses that were made in reading a history. */
   public static List<String> reasons(History history) {
-    return guessesOf(history).stream().map(LogGuess::reason).toList();
+    return LogNote.among(history.warnings()).stream()
+        .filter(note -> note.kind() != Kind.FINAL_READS)
+        .map(LogNote::text)
+        .toList();
   }
 
-  /** Returns the history under the alternative interpretation. The result carries no guesses. */
-  private static History alternativeHistory(LogGuess<Operation> guess, History history) {
-    List<Operation> operations =
-        new AnnotatedOperations<>(
-            guess.alternative().apply(history.operations()),
-            List.of(),
-            AnnotatedOperations.markedFinal(history.operations()));
-    return new History(history.name(), operations, history.skipped(), List.of());
-  }
-
-  private static List<LogGuess<Operation>> guessesOf(History history) {
-    return history.operations() instanceof AnnotatedOperations<Operation> read
-        ? read.guesses()
-        : List.of();
+  /** Stops at the first inconclusive history, because the others would exhaust the budget too. */
+  private static <E extends Exception> boolean isAnyViolated(
+      List<Supplier<History>> histories, Checker<HistoryVerdict, E> check)
+      throws HistoryException, E {
+    for (Supplier<History> history : histories) {
+      HistoryVerdict verdict = check.apply(history.get());
+      if (verdict != HistoryVerdict.HOLDS) {
+        return verdict == HistoryVerdict.VIOLATED;
+      }
+    }
+    return false;
   }
 }

@@ -1,47 +1,82 @@
-package dev.lockstep.cli.internal.history;
+package dev.lockstep.history.internal.check;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.internal.verdict.GuessCheck;
+import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.AnomalyKind;
 import dev.lockstep.history.transaction.Isolation;
 import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.transaction.Levels;
 import dev.lockstep.history.transaction.Transaction;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Turns the result of the isolation checker into a report with text and JSON. */
+/**
+ * Checks isolation, and turns the result into a report with text and JSON. This class runs the
+ * {@link GuessCheck} itself, because an {@link Isolation} does not say whether a guess or a budget
+ * made it inconclusive.
+ */
 final class IsolationReport {
 
   private final Isolation found;
+  private final HistoryCode reasonCode;
   private final List<String> lines = new ArrayList<>();
   private final ObjectNode json = JsonNodeFactory.instance.objectNode();
 
-  private IsolationReport(Isolation found) throws InterruptedException {
+  private IsolationReport(Isolation asRead, Optional<String> guess) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    this.found = found;
+    reasonCode = guess.isEmpty() ? HistoryCode.BUDGET : HistoryCode.DOUBTFUL_LOG;
+    found =
+        guess.isEmpty()
+            ? asRead
+            : new Isolation(
+                HistoryVerdict.INCONCLUSIVE,
+                asRead.transactions(),
+                asRead.committed(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                guess);
   }
 
   /** Checks one isolation level, and returns the report. */
   static HistoryReport of(
-      History history, IsolationChecker checker, IsolationLevel level, List<String> allowed)
+      History history,
+      Items items,
+      IsolationLevel level,
+      List<AllowedAnomaly> anomalies,
+      Budget budget)
       throws HistoryException, InterruptedException {
-    IsolationReport report = new IsolationReport(checker.check(history));
+    long started = System.nanoTime();
+    IsolationChecker checker = checker(items, level, anomalies, budget);
+    Isolation asRead = checker.check(withoutNotes(history));
+    Optional<String> guess =
+        GuessCheck.findDecisiveGuess(
+            asRead.verdict(),
+            history,
+            other ->
+                checker(items, level, anomalies, remaining(budget, started))
+                    .check(withoutNotes(other))
+                    .verdict());
+    IsolationReport report = new IsolationReport(asRead, guess);
+    List<String> allowed = anomalies.stream().map(AllowedAnomaly::name).toList();
     report.json.put("consistency", level.word());
     allowed.forEach(report.json.putArray("allowed")::add);
     report.addAnomalies(
@@ -50,12 +85,24 @@ final class IsolationReport {
     String exceptions = allowed.isEmpty() ? "" : " except for " + String.join(" and ", allowed);
     List<String> warnings =
         report.found.verdict() == HistoryVerdict.HOLDS ? checker.warnings(history) : List.of();
-    return report.finish(history, level.word() + exceptions).withWarnings(warnings);
+    return report.finish(level.word() + exceptions, warnings);
   }
 
   /** Returns the report with the verdicts of all isolation levels. */
-  static HistoryReport of(History history, Levels levels) throws InterruptedException {
-    IsolationReport report = new IsolationReport(levels.isolation());
+  static HistoryReport of(History history, Items items, Budget budget)
+      throws HistoryException, InterruptedException {
+    long started = System.nanoTime();
+    Levels asRead = IsolationChecker.levels(items, withoutNotes(history), budget);
+    Map<IsolationLevel, HistoryVerdict> certain = new EnumMap<>(asRead.verdicts());
+    Optional<String> guess =
+        GuessCheck.withdrawGuessedVerdicts(
+            certain,
+            history,
+            other ->
+                IsolationChecker.levels(items, withoutNotes(other), remaining(budget, started))
+                    .verdicts());
+    IsolationReport report = new IsolationReport(asRead.isolation(), guess);
+    Levels levels = new Levels(certain, report.found);
     List<String> strongest = words(levels.strongest());
     strongest.forEach(report.json.putArray("strongest")::add);
     ObjectNode verdicts = report.json.putObject("levels");
@@ -68,8 +115,30 @@ final class IsolationReport {
         levels.isolation().verdict() == HistoryVerdict.INCONCLUSIVE
             ? "strongest so far: "
             : "strongest: ";
+    IsolationLevel weakest = IsolationLevel.READ_UNCOMMITTED;
     return report.finish(
-        history, best + (strongest.isEmpty() ? "none" : String.join(" and ", strongest)));
+        best + (strongest.isEmpty() ? "none" : String.join(" and ", strongest)),
+        levels.strongest().equals(List.of(weakest))
+            ? new IsolationChecker(items, weakest, budget).warnings(history)
+            : List.of());
+  }
+
+  private static IsolationChecker checker(
+      Items items, IsolationLevel level, List<AllowedAnomaly> allowed, Budget budget) {
+    IsolationChecker checker = new IsolationChecker(items, level, budget);
+    for (AllowedAnomaly anomaly : allowed) {
+      checker = checker.allowing(anomaly.kind(), anomaly.order());
+    }
+    return checker;
+  }
+
+  private static History withoutNotes(History history) {
+    return new History(history.name(), history.operations(), history.skipped(), List.of());
+  }
+
+  private static Budget remaining(Budget budget, long startedNanos) {
+    return new Budget(
+        budget.configurations(), budget.time().minusNanos(System.nanoTime() - startedNanos));
   }
 
   private static List<String> words(List<IsolationLevel> levels) {
@@ -105,12 +174,12 @@ final class IsolationReport {
     words(found.excludedLevels()).forEach(json.putArray("excludedLevels")::add);
   }
 
-  private HistoryReport finish(History history, String question) {
+  private HistoryReport finish(String question, List<String> warnings) {
     found
         .exhausted()
         .ifPresent(
             reason -> {
-              if (GuessCheck.reasons(history).contains(reason)) {
+              if (reasonCode == HistoryCode.DOUBTFUL_LOG) {
                 lines.add(HistoryReport.notDecided(reason));
               } else if (found.verdict() == HistoryVerdict.INCONCLUSIVE) {
                 lines.add(HistoryReport.notDecided(reason));
@@ -124,8 +193,10 @@ final class IsolationReport {
               json.put("exhausted", reason);
             });
     return new HistoryReport(
-        history.name(),
-        VerdictRule.verdictOf(found.verdict()),
+        HistoryReport.assess(
+            found.verdict(),
+            found.exhausted().map(reasonCode::with),
+            warnings.stream().map(HistoryCode.HIDDEN_WRITE_CYCLES::with).toList()),
         "%s, %s, %s committed"
             .formatted(
                 question,
@@ -133,8 +204,8 @@ final class IsolationReport {
                 TextFormats.number(found.committed())),
         lines,
         json,
-        Optional.empty(),
-        List.of());
+        List.of(),
+        new HistoryReport.Evidence(Optional.empty(), found.anomalies(), List.of()));
   }
 
   private void explain(Anomaly anomaly, String allowedBy) {

@@ -1,9 +1,8 @@
-package dev.lockstep.cli.internal.history;
+package dev.lockstep.history.internal.check;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
@@ -60,22 +59,22 @@ final class SessionReport {
     if (found.failures().size() > MAX_SHOWN) {
       lines.add("  … and " + (found.failures().size() - MAX_SHOWN) + " more");
     }
+    String reason = String.join("; or ", GuessCheck.reasons(history));
     if (found.verdict() == HistoryVerdict.INCONCLUSIVE) {
-      String reason = String.join("; or ", GuessCheck.reasons(history));
       lines.add(HistoryReport.notDecided(reason));
       json.put("exhausted", reason);
     }
     return new HistoryReport(
-        history.name(),
-        VerdictRule.verdictOf(found.verdict()),
+        HistoryReport.assess(
+            found.verdict(), Optional.of(HistoryCode.DOUBTFUL_LOG.with(reason)), List.of()),
         TextFormats.count(found.operations(), "operation")
             + ", "
             + TextFormats.number(found.processes())
             + (found.processes() == 1 ? " process" : " processes"),
         lines,
         json,
-        Optional.empty(),
-        offending);
+        offending,
+        HistoryReport.Evidence.NONE);
   }
 
   /** Returns the writes of the values that a failure's reads saw, unless the failure shows them. */

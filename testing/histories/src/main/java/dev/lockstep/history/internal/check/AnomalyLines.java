@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.history;
+package dev.lockstep.history.internal.check;
 
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.transaction.Anomaly;

@@ -1,11 +1,9 @@
-package dev.lockstep.cli.internal.history;
+package dev.lockstep.history.internal.check;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.history.History;
 import dev.lockstep.history.picture.Words;
 import dev.lockstep.history.workload.Violation;
 import dev.lockstep.history.workload.WorkloadResult;
@@ -21,18 +19,20 @@ final class WorkloadReport {
 
   private WorkloadReport() {}
 
-  static HistoryReport of(History history, WorkloadResult found) {
+  static HistoryReport of(WorkloadResult found) {
     return new HistoryReport(
-        history.name(),
-        VerdictRule.verdictOf(found.verdict()),
+        HistoryReport.assess(
+            found.verdict(),
+            found.undecided().stream().findFirst().map(HistoryCode.RULE_UNDECIDED::with),
+            List.of()),
         LinearizabilityFormatter.figures(found.operations(), found.objects()),
         lines(found),
         json(found),
-        Optional.empty(),
         found.violations().stream()
             .flatMap(violation -> violation.operations().stream())
             .distinct()
-            .toList());
+            .toList(),
+        new HistoryReport.Evidence(Optional.empty(), List.of(), found.violations()));
   }
 
   private static List<String> lines(WorkloadResult found) {

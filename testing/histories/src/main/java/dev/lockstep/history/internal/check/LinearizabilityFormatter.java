@@ -1,19 +1,15 @@
-package dev.lockstep.cli.internal.history;
+package dev.lockstep.history.internal.check;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.history.History;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
-import dev.lockstep.history.internal.verdict.GuessCheck;
 import dev.lockstep.history.internal.verdict.ObservedWrite;
 import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.linearizability.Linearizability;
 import dev.lockstep.history.linearizability.LinearizabilityReport;
-import dev.lockstep.history.picture.Picture;
 import dev.lockstep.history.picture.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +28,7 @@ final class LinearizabilityFormatter {
 
   private LinearizabilityFormatter() {}
 
-  static HistoryReport linearizability(
-      History history, LinearizabilityReport explained, boolean draw) {
+  static HistoryReport linearizability(LinearizabilityReport explained) {
     Linearizability found = explained.result();
     List<String> lines = new ArrayList<>();
     ObjectNode json = JsonNodeFactory.instance.objectNode();
@@ -41,18 +36,20 @@ final class LinearizabilityFormatter {
         .put("objects", found.objects())
         .put("configurations", found.configurations());
     found.failure().ifPresent(failure -> explain(failure, explained.reason(), lines, json));
-    found.exhausted().ifPresent(reason -> explainUndecided(history, reason, found, lines, json));
+    found.exhausted().ifPresent(reason -> explainUndecided(reason, found, lines, json));
     return new HistoryReport(
-            history.name(),
-            VerdictRule.verdictOf(found.verdict()),
-            figures(found.operations(), found.objects()),
-            lines,
-            json,
-            draw
-                ? found.failure().map(failure -> Picture.of(history.name(), failure))
-                : Optional.empty(),
-            found.failure().map(LinearizabilityFormatter::offending).orElse(List.of()))
-        .withOrder(found.failure().map(Failure::order).orElse(List.of()));
+        HistoryReport.assess(
+            found.verdict(), found.exhausted().map(codeOfUndecided(found)::with), List.of()),
+        figures(found.operations(), found.objects()),
+        lines,
+        json,
+        found.failure().map(LinearizabilityFormatter::offending).orElse(List.of()),
+        new HistoryReport.Evidence(found.failure(), List.of(), List.of()));
+  }
+
+  /** Returns why a result is inconclusive. Only a budget leaves particular keys undecided. */
+  private static HistoryCode codeOfUndecided(Linearizability found) {
+    return found.undecided().isEmpty() ? HistoryCode.DOUBTFUL_LOG : HistoryCode.BUDGET;
   }
 
   private static List<Operation> offending(Failure failure) {
@@ -71,7 +68,7 @@ final class LinearizabilityFormatter {
   }
 
   private static void explainUndecided(
-      History history, String reason, Linearizability found, List<String> lines, ObjectNode json) {
+      String reason, Linearizability found, List<String> lines, ObjectNode json) {
     List<String> keys =
         found.undecided().stream().filter(key -> !key.isNil()).map(Object::toString).toList();
     lines.add(
@@ -84,7 +81,7 @@ final class LinearizabilityFormatter {
             + ": "
             + reason
             + ".");
-    if (!GuessCheck.reasons(history).contains(reason)) {
+    if (codeOfUndecided(found) == HistoryCode.BUDGET) {
       lines.add(
           "  What to do: raise --budget-states or --budget-seconds, or record shorter histories"
               + " with fewer operations that never return.");

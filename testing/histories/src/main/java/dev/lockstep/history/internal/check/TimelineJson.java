@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.history;
+package dev.lockstep.history.internal.check;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,6 +7,7 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.linearizability.Failure;
 import dev.lockstep.history.picture.Words;
 import java.io.IOException;
 import java.util.HashSet;
@@ -35,15 +36,20 @@ final class TimelineJson {
 
   private TimelineJson() {}
 
-  static void write(JsonGenerator json, History history, List<Fault> faults, HistoryReport report)
+  static void write(JsonGenerator json, History history, List<Fault> faults, HistoryResult result)
       throws IOException {
+    HistoryReport report = result.report();
     json.writeStartObject();
-    json.writeStringField("text", String.join("\n", report.lines()).stripIndent());
-    json.writeObjectField("warnings", report.warnings());
+    json.writeStringField("text", String.join("\n", result.explanation()).stripIndent());
+    json.writeObjectField("warnings", result.assessment().warningTexts());
     List<Integer> offending =
         report.offending().stream().map(Operation::number).distinct().toList();
     json.writeObjectField("offending", offending);
-    json.writeObjectField("order", report.order().stream().map(Operation::number).toList());
+    json.writeObjectField(
+        "order",
+        result.failure().map(Failure::order).orElse(List.of()).stream()
+            .map(Operation::number)
+            .toList());
     json.writeBooleanField(
         "sharesLines",
         history.operations().stream().anyMatch(one -> Place.ofInvocation(one).sharesLine()));

@@ -1,0 +1,11 @@
+package dev.lockstep.history.internal.check;
+
+import dev.lockstep.history.transaction.Anomaly;
+import dev.lockstep.history.transaction.AnomalyKind;
+
+/**
+ * An anomaly that an isolation check tolerates.
+ *
+ * @param name the name under which the result shows it
+ */
+public record AllowedAnomaly(String name, AnomalyKind kind, Anomaly.Order order) {}

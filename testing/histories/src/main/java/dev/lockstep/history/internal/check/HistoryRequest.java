@@ -1,0 +1,241 @@
+package dev.lockstep.history.internal.check;
+
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.history.Fault;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryReader;
+import dev.lockstep.history.Keys;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.LogNote;
+import dev.lockstep.history.internal.verdict.PairedValues;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.linearizability.LinearizabilityChecker;
+import dev.lockstep.history.linearizability.LinearizabilityReport;
+import dev.lockstep.history.model.Model;
+import dev.lockstep.history.model.ObjectModel;
+import dev.lockstep.history.session.Guarantee;
+import dev.lockstep.history.session.SessionChecker;
+import dev.lockstep.history.session.VersionOrder;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.workload.WorkloadChecker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A check that can be applied to histories. Its defaults are those of {@code lockstep history}.
+ * Instances are immutable and thread-safe.
+ */
+public final class HistoryRequest {
+
+  /** The isolation level that transactions must have if the user names none. */
+  public static final IsolationLevel DEFAULT_LEVEL = IsolationLevel.SERIALIZABLE;
+
+  /** A search for a linearization, for a model that is set up for each history. */
+  @FunctionalInterface
+  public interface LinearizationCheck {
+    /** Checks a history. */
+    LinearizabilityReport check(History history, Budget budget, int threads)
+        throws HistoryException, InterruptedException;
+  }
+
+  private interface Check {
+    HistoryReport apply(History history, Budget budget, int threads)
+        throws HistoryException, InterruptedException;
+  }
+
+  private final Check check;
+  private final Keys keys;
+  private final Budget budget;
+  private final int threads;
+  private final boolean strict;
+  private final List<Diagnostic> warnings;
+
+  private HistoryRequest(Builder builder) {
+    check = builder.check;
+    keys = builder.keys;
+    budget = builder.budget;
+    threads = builder.threads;
+    strict = builder.strict;
+    warnings = List.copyOf(builder.warnings);
+  }
+
+  /** Begins a check of linearizability for a built-in model whose objects start empty. */
+  public static Builder linearizability(Model model) {
+    return linearizability(model, Value.Nil.NIL);
+  }
+
+  /**
+   * Begins a check of linearizability for a built-in model, with the initial value of registers.
+   */
+  public static Builder linearizability(Model model, Value initial) {
+    return linearizabilityBy(
+            (history, budget, threads) ->
+                new LinearizabilityChecker(model, initial, budget, threads).explain(history))
+        .keys(model.keys());
+  }
+
+  /** Begins a check of linearizability for a model in Java. */
+  public static Builder linearizability(ObjectModel<?> model) {
+    return linearizabilityBy(
+        (history, budget, threads) ->
+            new LinearizabilityChecker(model, budget, threads).explain(history));
+  }
+
+  /** Begins a check of linearizability that {@code search} carries out. */
+  public static Builder linearizabilityBy(LinearizationCheck search) {
+    return new Builder(
+        (history, budget, threads) ->
+            LinearizabilityFormatter.linearizability(search.check(history, budget, threads)));
+  }
+
+  /** Begins a check of one isolation level. */
+  public static Builder isolation(Items items, IsolationLevel level, List<AllowedAnomaly> allowed) {
+    List<AllowedAnomaly> copy = List.copyOf(allowed);
+    return new Builder(
+        (history, budget, threads) -> IsolationReport.of(history, items, level, copy, budget));
+  }
+
+  /** Begins a check of all isolation levels, which reports the strongest that hold. */
+  public static Builder strongestLevel(Items items) {
+    return new Builder((history, budget, threads) -> IsolationReport.of(history, items, budget));
+  }
+
+  /** Begins a check of the given session guarantees, or of all four if the set is empty. */
+  public static Builder sessions(Set<Guarantee> guarantees, VersionOrder versions) {
+    SessionChecker checker =
+        new SessionChecker(
+            guarantees.isEmpty() ? EnumSet.allOf(Guarantee.class) : guarantees, versions);
+    return new Builder((history, budget, threads) -> SessionReport.of(history, checker));
+  }
+
+  /** Begins a check of the rule of a workload. */
+  public static Builder workload(WorkloadChecker checker) {
+    return new Builder((history, budget, threads) -> WorkloadReport.of(checker.check(history)));
+  }
+
+  /** Returns where the logs for this request have their keys. */
+  public Keys keys() {
+    return keys;
+  }
+
+  /** Reads a log and checks it. */
+  public HistoryResult check(Path log) throws HistoryException, IOException, InterruptedException {
+    long started = System.nanoTime();
+    List<Fault> faults = new ArrayList<>();
+    History history = HistoryReader.read(log, keys, faults::add);
+    return check(history, faults, started);
+  }
+
+  /** Checks a history that has no faults to show. */
+  public HistoryResult check(History history) throws HistoryException, InterruptedException {
+    return check(history, List.of(), System.nanoTime());
+  }
+
+  /**
+   * Checks a history.
+   *
+   * @param faults the faults to show in the timeline
+   * @param startedNanos the value of {@link System#nanoTime} when the caller began to read the log
+   * @throws HistoryException if the history does not fit the model
+   */
+  public HistoryResult check(History history, List<Fault> faults, long startedNanos)
+      throws HistoryException, InterruptedException {
+    HistoryReport report = check.apply(history, budget, threads);
+    Assessment found = report.assessment();
+    List<Diagnostic> all = new ArrayList<>(warnings);
+    all.addAll(found.warnings());
+    history
+        .warnings()
+        .forEach(warning -> diagnosticOf(warning, found.outcome()).ifPresent(all::add));
+    if (found.outcome() == Outcome.VIOLATED && PairedValues.arePossible(history)) {
+      all.add(
+          HistoryCode.PAIRED_VALUES.with(
+              "all values are pairs. If they mean [key value], " + PairedValues.ADVICE));
+    }
+    return new HistoryResult(
+        history,
+        faults,
+        report,
+        new Assessment(found.outcome(), found.reason(), all).strict(strict),
+        Duration.ofNanos(System.nanoTime() - startedNanos));
+  }
+
+  /** Converts a warning of the history, unless it is a note that does not weaken this outcome. */
+  private static Optional<Diagnostic> diagnosticOf(String warning, Outcome outcome) {
+    LogNote note = LogNote.deserialize(warning).orElse(null);
+    if (note == null) {
+      return Optional.of(HistoryCode.LOG_WARNING.with(warning));
+    }
+    boolean matters =
+        switch (note.kind()) {
+          case FINAL_READS -> false;
+          case EQUAL_TIMES -> outcome == Outcome.INCONCLUSIVE;
+          case OTHER_ORDER, DAMAGED_ANSWER, DAMAGED_OTHER_LINE, CUT_OFF -> true;
+        };
+    return matters ? Optional.of(note.kind().with(note.text())) : Optional.empty();
+  }
+
+  /** A builder of requests. This class is not thread-safe. */
+  public static final class Builder {
+    private final Check check;
+    private final List<Diagnostic> warnings = new ArrayList<>();
+    private Keys keys = Keys.FIELD;
+    private Budget budget = Budget.DEFAULT;
+    private int threads = Runtime.getRuntime().availableProcessors();
+    private boolean strict;
+
+    private Builder(Check check) {
+      this.check = check;
+    }
+
+    /** Sets where the logs have their keys. */
+    public Builder keys(Keys keys) {
+      this.keys = keys;
+      return this;
+    }
+
+    /** Sets the limits of the search for each history. */
+    public Builder budget(Budget budget) {
+      this.budget = budget;
+      return this;
+    }
+
+    /** Sets only the time limit for each history. */
+    public Builder timeLimit(Duration time) {
+      return budget(new Budget(budget.configurations(), time));
+    }
+
+    /** Sets the number of keys that are checked at the same time. */
+    public Builder threads(int threads) {
+      this.threads = threads;
+      return this;
+    }
+
+    /** Sets whether a history that holds with a warning is inconclusive. */
+    public Builder strict(boolean strict) {
+      this.strict = strict;
+      return this;
+    }
+
+    /** Adds a warning about the model, which every result then has. */
+    public Builder warning(Diagnostic warning) {
+      warnings.add(warning);
+      return this;
+    }
+
+    /** Returns the request. */
+    public HistoryRequest build() {
+      return new HistoryRequest(this);
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package dev.lockstep.history.internal.verdict;
+
+import dev.lockstep.history.History;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.LogNote;
+import dev.lockstep.history.internal.LogNote.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * Builds the other histories that a damaged or ambiguous log may stand for. They keep only the
+ * notes that the rules of workloads read.
+ */
+final class AlternativeHistories {
+
+  /** The maximum number of histories that are checked because of equal times. */
+  private static final int MAX_RELAXATIONS = 10;
+
+  private record Event(int rank, int position, Value process, boolean isInvocation) {}
+
+  private AlternativeHistories() {}
+
+  /**
+   * Returns the history in which operations are pending if they succeeded on {@code line} or later.
+   */
+  static History answeredBefore(int line, History history) {
+    List<Operation> operations =
+        history.operations().stream()
+            .map(one -> one.isOk() && one.returnedLine() >= line ? asPending(one) : one)
+            .toList();
+    return derive(history, operations, position -> position, /* isCutOff= */ true);
+  }
+
+  /** Returns the history with its events in the order of their ranks. */
+  static History sorted(int[] ranks, History history) {
+    return reorder(history, events(ranks, history));
+  }
+
+  /**
+   * Returns histories in which events of equal rank do not order the operations of different
+   * clients. A violation in any one of them exists in every order of those events.
+   *
+   * <p>Among events of equal rank, the invocations are put first and the responses last. One client
+   * can keep the order of its own operations, between the two. If several clients have such an
+   * order, no single history can keep them all, so each of the histories prefers another client.
+   */
+  static List<Supplier<History>> relaxed(int[] ranks, History history) {
+    List<Event> events = events(ranks, history);
+    Map<Integer, Set<Value>> orderedClients = new LinkedHashMap<>();
+    Map<Value, Integer> lastRank = new HashMap<>();
+    for (Event event : events) {
+      Integer previous = lastRank.put(event.process(), event.rank());
+      if (event.isInvocation() && previous != null && previous == event.rank()) {
+        orderedClients
+            .computeIfAbsent(event.rank(), rank -> new LinkedHashSet<>())
+            .add(event.process());
+      }
+    }
+    return Stream.concat(
+            Stream.of(Value.Nil.NIL),
+            orderedClients.values().stream().flatMap(clients -> clients.stream().skip(1)))
+        .distinct()
+        .limit(MAX_RELAXATIONS)
+        .<Supplier<History>>map(
+            preferred -> () -> reorder(history, relax(events, orderedClients, preferred)))
+        .toList();
+  }
+
+  private static List<Event> relax(
+      List<Event> events, Map<Integer, Set<Value>> orderedClients, Value preferred) {
+    Map<Integer, Value> kept = new HashMap<>();
+    orderedClients.forEach(
+        (rank, clients) ->
+            kept.put(rank, clients.contains(preferred) ? preferred : clients.iterator().next()));
+    ToIntFunction<Event> side =
+        event -> event.process().equals(kept.get(event.rank())) ? 0 : event.isInvocation() ? -1 : 1;
+    return events.stream()
+        .sorted(Comparator.comparingInt(Event::rank).thenComparingInt(side))
+        .toList();
+  }
+
+  private static List<Event> events(int[] ranks, History history) {
+    // A program may have appended operations to its copy of the history.
+    IntUnaryOperator rank = position -> position < ranks.length ? ranks[position] : position + 1;
+    List<Event> events = new ArrayList<>();
+    for (Operation one : history.operations()) {
+      events.add(new Event(rank.applyAsInt(one.invoked()), one.invoked(), one.process(), true));
+      if (!one.isPending()) {
+        events.add(
+            new Event(rank.applyAsInt(one.returned()), one.returned(), one.process(), false));
+      }
+    }
+    events.sort(Comparator.comparingInt(Event::rank).thenComparingInt(Event::position));
+    return events;
+  }
+
+  private static History reorder(History history, List<Event> events) {
+    int[] positions = new int[events.stream().mapToInt(Event::position).max().orElse(0) + 1];
+    Arrays.fill(positions, Operation.NEVER);
+    for (int i = 0; i < events.size(); i++) {
+      positions[events.get(i).position()] = i;
+    }
+    IntUnaryOperator moved = at -> at < positions.length ? positions[at] : Operation.NEVER;
+    List<Operation> sorted = new ArrayList<>(history.operations());
+    sorted.sort(Comparator.comparingInt(operation -> positions[operation.invoked()]));
+    for (int number = 0; number < sorted.size(); number++) {
+      Operation one = sorted.get(number);
+      sorted.set(
+          number,
+          new Operation(
+              number,
+              one.process(),
+              one.function(),
+              one.key(),
+              one.argument(),
+              one.result(),
+              one.outcome(),
+              moved.applyAsInt(one.invoked()),
+              moved.applyAsInt(one.returned()),
+              one.invokedLine(),
+              one.returnedLine()));
+    }
+    return derive(
+        history, sorted, moved, LogNote.find(Kind.CUT_OFF, history.warnings()).isPresent());
+  }
+
+  private static History derive(
+      History history, List<Operation> operations, IntUnaryOperator moved, boolean isCutOff) {
+    List<String> notes = new ArrayList<>();
+    LogNote.find(Kind.FINAL_READS, history.warnings())
+        .map(note -> Arrays.stream(note.numbers()).map(moved).toArray())
+        .ifPresent(positions -> notes.add(Kind.FINAL_READS.note("", positions).serialize()));
+    if (isCutOff) {
+      notes.add(Kind.CUT_OFF.note("").serialize());
+    }
+    return new History(history.name(), operations, history.skipped(), notes);
+  }
+
+  private static Operation asPending(Operation one) {
+    return new Operation(
+        one.number(),
+        one.process(),
+        one.function(),
+        one.key(),
+        one.argument(),
+        Value.Nil.NIL,
+        Outcome.PENDING,
+        one.invoked(),
+        Operation.NEVER,
+        one.invokedLine(),
+        0);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.lockstep.history.internal.verdict;
+
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryException;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Place;
+import dev.lockstep.history.Value;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Recognises a history whose values are pairs {@code [key value]}, as in Jepsen's {@code
+ * independent} tests, but which was read as the history of a single object.
+ */
+public final class PairedValues {
+
+  /** The advice for such a history. */
+  public static final String ADVICE = "add --independent, or read the log with Keys.PAIR in Java";
+
+  private static final Set<String> WITHOUT_ARGUMENT =
+      Set.of("read", "get", "delete", "dequeue", "pop", "drain", "acquire", "release", "generate");
+
+  private PairedValues() {}
+
+  /**
+   * Rejects a history of a built-in model if its values are evidently such pairs, unless it holds
+   * both as one object and key by key.
+   */
+  public static <E extends Exception> void rejectIfMisread(
+      History history, GuessCheck.Checker<HistoryVerdict, E> check) throws HistoryException, E {
+    List<Operation> operations = history.operations();
+    if (!operations.stream().allMatch(one -> one.key().isNil() && isPair(one.argument()))) {
+      return;
+    }
+    Operation evidence =
+        operations.stream().filter(PairedValues::showsKey).findFirst().orElse(null);
+    if (evidence != null && !holdsBothWays(history, check)) {
+      throw Place.ofInvocation(evidence)
+          .problem(
+              history.name(),
+              "%s is invoked with %s, so the values seem to be pairs [key value]"
+                  .formatted(evidence.function(), evidence.argument()),
+              "To check each key as a separate object, " + ADVICE + ".");
+    }
+  }
+
+  /** Returns whether the values may be such pairs, although the object may also just hold pairs. */
+  public static boolean arePossible(History history) {
+    List<Operation> operations = history.operations();
+    return operations.stream()
+            .allMatch(one -> one.key().isNil() && valuesOf(one).allMatch(PairedValues::isPair))
+        && operations.stream()
+            .filter(one -> !one.function().equals("cas") && !one.argument().isNil())
+            .flatMap(PairedValues::valuesOf)
+            .anyMatch(pair -> !(part(0, pair) instanceof Value.Sequence));
+  }
+
+  private static Stream<Value> valuesOf(Operation one) {
+    return Stream.of(one.argument(), one.isOk() ? one.result() : Value.Nil.NIL)
+        .filter(value -> !value.isNil());
+  }
+
+  private static boolean showsKey(Operation operation) {
+    Value key = part(0, operation.argument());
+    Value argument = part(1, operation.argument());
+    if (key.isNil()) {
+      return false;
+    }
+    return switch (operation.function()) {
+      case "cas" -> isPair(argument) && !isPair(key);
+      case "add", "remove", "contains" ->
+          isPair(operation.result())
+              && part(1, operation.result()) instanceof Value.Bool
+              && !(argument instanceof Value.Bool);
+      default -> WITHOUT_ARGUMENT.contains(operation.function()) && argument.isNil();
+    };
+  }
+
+  private static <E extends Exception> boolean holdsBothWays(
+      History history, GuessCheck.Checker<HistoryVerdict, E> check) throws E {
+    List<Operation> split = history.operations().stream().map(PairedValues::split).toList();
+    try {
+      return check.apply(history) == HistoryVerdict.HOLDS
+          && check.apply(new History(history.name(), split, history.skipped(), history.warnings()))
+              == HistoryVerdict.HOLDS;
+    } catch (HistoryException invalidInOneWay) {
+      return false;
+    }
+  }
+
+  private static Operation split(Operation one) {
+    return new Operation(
+        one.number(),
+        one.process(),
+        one.function(),
+        part(0, one.argument()),
+        part(1, one.argument()),
+        part(1, one.result()),
+        one.outcome(),
+        one.invoked(),
+        one.returned(),
+        one.invokedLine(),
+        one.returnedLine());
+  }
+
+  private static boolean isPair(Value value) {
+    return value instanceof Value.Sequence list && list.elements().size() == 2;
+  }
+
+  /** Returns an element of a pair, or any other value itself. */
+  private static Value part(int index, Value value) {
+    return value instanceof Value.Sequence pair && isPair(pair)
+        ? pair.elements().get(index)
+        : value;
+  }
+}

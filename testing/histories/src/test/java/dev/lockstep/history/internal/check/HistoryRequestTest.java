@@ -1,0 +1,323 @@
+package dev.lockstep.history.internal.check;
+
+import static dev.lockstep.common.internal.result.Outcome.HOLDS;
+import static dev.lockstep.common.internal.result.Outcome.INCONCLUSIVE;
+import static dev.lockstep.common.internal.result.Outcome.VIOLATED;
+import static dev.lockstep.history.TestHistories.readText;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.history.Keys;
+import dev.lockstep.history.TestHistories;
+import dev.lockstep.history.internal.LogNote;
+import dev.lockstep.history.internal.verdict.GuessCheck;
+import dev.lockstep.history.model.Model;
+import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.workload.WorkloadChecker;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Gives doubtful logs to a request and to the released checker, for every kind of model. */
+class HistoryRequestTest {
+
+  /** A model with an update, and with an observation that is wrong only after that update. */
+  record Subject(
+      String update,
+      String observation,
+      HistoryRequest.Builder request,
+      GuessCheck.Checker<HistoryVerdict, InterruptedException> released) {
+
+    /** Returns the result, after comparing it with those of the released checker and of a copy. */
+    HistoryResult check(History history) throws Exception {
+      History copy =
+          new History(
+              history.name(),
+              new ArrayList<>(history.operations()),
+              history.skipped(),
+              new ArrayList<>(history.warnings()));
+      HistoryResult result = request.build().check(history);
+      assertThat(copy).isEqualTo(history);
+      assertThat(request.build().check(copy).assessment()).isEqualTo(result.assessment());
+      assertThat(released.apply(copy).name()).isEqualTo(result.assessment().outcome().name());
+      return result;
+    }
+
+    Outcome outcome(String log) throws Exception {
+      return check(readText(log)).assessment().outcome();
+    }
+  }
+
+  private static final Subject REGISTER = object(Model.REGISTER, "write;1;1", "read;nil;nil");
+  private static final Subject PN_COUNTER =
+      workload(WorkloadChecker.pnCounter(), "add;1;1", "read;nil;0");
+
+  static final List<Subject> SAFETY =
+      List.of(
+          REGISTER,
+          object(Model.CAS_REGISTER, "cas;[nil 1];true", "read;nil;nil"),
+          object(Model.KEY_VALUE, "put;1;1", "get;nil;nil"),
+          object(Model.QUEUE, "enqueue;1;1", "dequeue;nil;nil"),
+          object(Model.STACK, "push;1;1", "pop;nil;nil"),
+          object(Model.SET, "add;1;1", "contains;1;false"),
+          workload(WorkloadChecker.counter(), "add;1;1", "read;nil;0"),
+          workload(WorkloadChecker.setFull(false), "add;1;1", "read;nil;[]"));
+
+  static final List<Subject> EVENTUAL =
+      List.of(
+          PN_COUNTER,
+          workload(WorkloadChecker.eventualSet(), "add;1;1", "read;nil;[]"),
+          workload(WorkloadChecker.setFull(true), "add;1;1", "read;nil;[]"),
+          workload(WorkloadChecker.totalQueue(), "enqueue;1;1", "dequeue;nil;nil"));
+
+  static final List<Subject> TRANSACTIONS =
+      List.of(transactions(Items.REGISTERS, "w"), transactions(Items.LISTS, "append"));
+
+  private static Subject object(Model model, String update, String observation) {
+    return new Subject(
+        update,
+        observation,
+        HistoryRequest.linearizability(model),
+        history -> TestHistories.checker(model, 1).check(history).verdict());
+  }
+
+  private static Subject workload(WorkloadChecker checker, String update, String observation) {
+    return new Subject(
+        update,
+        observation,
+        HistoryRequest.workload(checker),
+        history -> checker.check(history).verdict());
+  }
+
+  private static Subject transactions(Items items, String write) {
+    IsolationLevel level = IsolationLevel.STRICT_SERIALIZABLE;
+    return new Subject(
+        "txn;[[:%1$s x 1]];[[:%1$s x 1]]".formatted(write),
+        "txn;[[:r x nil]];[[:r x nil]]",
+        HistoryRequest.isolation(items, level, List.of()),
+        history -> new IsolationChecker(items, level).check(history).verdict());
+  }
+
+  /** Returns the two events of an operation, which is given as {@code f;argument;result}. */
+  private static String call(int process, String operation, Object begin, Object end) {
+    String[] parts = operation.split(";", -1);
+    String event = "{:process %d, :type :%s, :f :%s, :value %s, :time %s}\n";
+    return event.formatted(process, "invoke", parts[0], parts[1], begin)
+        + event.formatted(process, "ok", parts[0], parts[2], end);
+  }
+
+  @ParameterizedTest
+  @FieldSource({"SAFETY", "EVENTUAL", "TRANSACTIONS"})
+  void a_violation_counts_only_if_the_times_confirm_it(Subject model) throws Exception {
+    String update = call(0, model.update(), 10, 20);
+
+    assertThat(model.outcome(update + call(1, model.observation(), 21, 30))).isEqualTo(VIOLATED);
+    assertThat(model.outcome(update + call(0, model.observation(), 20, 30))).isEqualTo(VIOLATED);
+    assertThat(model.outcome(update + call(1, model.observation(), 19, 30)))
+        .isEqualTo(INCONCLUSIVE);
+    Assessment tied =
+        model.check(readText(update + call(1, model.observation(), 20, 30))).assessment();
+    assertThat(tied.outcome()).isEqualTo(INCONCLUSIVE);
+    assertThat(tied.hasReason(HistoryCode.BUDGET)).isFalse();
+    assertThat(tied.warnings()).map(Diagnostic::code).containsExactly(LogNote.Kind.EQUAL_TIMES);
+    assertThat(tied.warningTexts().getFirst())
+        .contains("the answer in line 2 and the invocation in line 3")
+        .endsWith("finer clock");
+  }
+
+  @Test
+  void equal_times_do_not_matter_if_the_history_holds_or_the_index_orders_them() throws Exception {
+    History right = readText(call(0, "write;1;1", 1, 2) + call(1, "read;nil;1", 2, 3));
+
+    assertThat(
+            HistoryRequest.linearizability(Model.REGISTER)
+                .strict(true)
+                .build()
+                .check(right)
+                .assessment())
+        .isEqualTo(Assessment.of(HOLDS, List.of()));
+    assertThat(
+            REGISTER.outcome(
+                call(0, "write;1;1", "1 :index 0", "2 :index 1")
+                    + call(1, "read;nil;nil", "2 :index 2", "3 :index 3")))
+        .isEqualTo(VIOLATED);
+  }
+
+  @Test
+  void each_client_keeps_its_own_order_among_equal_times() throws Exception {
+    String time = "#inst \"2020-01-01T10:00:00Z\"";
+    String other = call(0, "read;nil;nil", time, time).repeat(2) + call(1, "write;1;1", time, time);
+
+    assertThat(REGISTER.outcome(other + call(1, "read;nil;nil", time, time))).isEqualTo(VIOLATED);
+    assertThat(REGISTER.outcome(other + call(2, "read;nil;nil", time, time)))
+        .isEqualTo(INCONCLUSIVE);
+  }
+
+  @Test
+  void merged_logs_of_a_correct_register_with_a_coarse_clock_are_never_violated() throws Exception {
+    record Event(int time, int process, String text) {}
+    Set<Outcome> seen = EnumSet.noneOf(Outcome.class);
+    Random random = new Random(1);
+    for (int run = 0; run < 200; run++) {
+      List<Event> events = new ArrayList<>();
+      int tick = 2 + random.nextInt(8);
+      String value = "nil";
+      for (int i = 0; i < 24; i += 2) {
+        int process = random.nextInt(3);
+        boolean writes = random.nextBoolean();
+        value = writes ? Integer.toString(i) : value;
+        String operation = (writes ? "write;" + value : "read;nil") + ";" + value;
+        List<String> lines = call(process, operation, i / tick, (i + 1) / tick).lines().toList();
+        events.add(new Event(i / tick, process, lines.getFirst()));
+        events.add(new Event((i + 1) / tick, process, lines.getLast()));
+      }
+      for (Comparator<Event> order :
+          List.of(Comparator.comparingInt(Event::process), Comparator.comparingInt(Event::time))) {
+        events.sort(order);
+        seen.add(
+            REGISTER.outcome(events.stream().map(Event::text).collect(Collectors.joining("\n"))));
+      }
+    }
+    assertThat(seen).containsExactly(HOLDS, INCONCLUSIVE);
+  }
+
+  @ParameterizedTest
+  @FieldSource({"SAFETY", "EVENTUAL", "TRANSACTIONS"})
+  void a_log_that_was_cut_off_shows_only_violations_that_no_later_event_explains(Subject model)
+      throws Exception {
+    String update = call(0, model.update(), 10, 20);
+
+    assertThat(model.outcome(update + "{:proc")).isEqualTo(INCONCLUSIVE);
+    assertThat(model.outcome(update + call(1, model.observation(), 21, 30) + "{:proc"))
+        .isEqualTo(EVENTUAL.contains(model) ? INCONCLUSIVE : VIOLATED);
+  }
+
+  @Test
+  void concatenated_logs_that_were_cut_off_may_lack_an_early_write() throws Exception {
+    assertThat(REGISTER.outcome(call(0, "read;nil;7", 8, 9) + call(1, "write;1;1", 1, 2) + "{"))
+        .isEqualTo(INCONCLUSIVE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16"})
+  void a_violation_is_found_wherever_the_next_event_is_cut(Charset encoding) throws Exception {
+    String json =
+        """
+        {"process":0,"type":"invoke","f":"read"}
+        {"process":0,"type":"ok","value":7}
+        """;
+    String lastJson =
+        "{\"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":[-1.5e3,null,\"é€\\n"
+            + "\",{\"a\":true}]}";
+    String edn = call(0, "read;nil;7", 1, 2);
+    String lastEdn =
+        "#a.Op{:process 1, :type :invoke, :f :write, :value [-1.5e3 nil \"é€\\n\" #{:a/b \\c}]}";
+    Map<String, String> logs =
+        Map.of(
+            json,
+            lastJson,
+            "[" + json.replace("\n", ",\n"),
+            lastJson + "\n]",
+            edn,
+            lastEdn,
+            "[" + edn,
+            lastEdn + "\n]",
+            "0 :invoke :read nil\n0 :ok :read 7\n",
+            "1 :invoke :write [1 \"é€\"]",
+            "0 :invoke :read nil\n0 :ok :read 7\n1 :invoke :write 123\n",
+            "1 :ok :write 123");
+    for (Map.Entry<String, String> log : logs.entrySet()) {
+      byte[] bytes = (log.getKey() + log.getValue()).getBytes(encoding);
+      for (int length = log.getKey().getBytes(encoding).length + 1;
+          length < bytes.length;
+          length++) {
+        Assessment found =
+            REGISTER
+                .check(TestHistories.read(Keys.FIELD, Arrays.copyOf(bytes, length)))
+                .assessment();
+
+        assertThat(found.outcome()).as("%s cut at %d", log, length).isEqualTo(VIOLATED);
+        assertThat(found.warnings()).map(Diagnostic::code).containsExactly(LogNote.Kind.CUT_OFF);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @FieldSource({"SAFETY", "EVENTUAL"})
+  void pairs_of_keys_and_values_get_a_message_that_names_the_option(Subject model)
+      throws Exception {
+    History history =
+        readText(
+            call(0, model.update().replaceAll(";([^;]+)", ";[1 $1]"), 1, 2)
+                + call(1, model.observation().replaceAll(";([^;]+)", ";[2 $1]"), 3, 4));
+
+    assertThat(TestHistories.rejection(() -> model.request().build().check(history)).hint())
+        .contains("--independent");
+    assertThat(TestHistories.rejection(() -> model.released().apply(history)).hint())
+        .contains("Keys.PAIR");
+  }
+
+  @Test
+  void a_register_may_hold_pairs() throws Exception {
+    String write = call(0, "write;[1 3];[1 3]", 1, 2);
+
+    assertThat(REGISTER.outcome(write + call(1, "read;[1 nil];[1 3]", 3, 4))).isEqualTo(HOLDS);
+    Assessment wrong =
+        REGISTER.check(readText(write + call(1, "read;nil;[2 3]", 3, 4))).assessment();
+    assertThat(wrong.outcome()).isEqualTo(VIOLATED);
+    assertThat(wrong.warnings()).map(Diagnostic::code).containsExactly(HistoryCode.PAIRED_VALUES);
+  }
+
+  @Test
+  void final_reads_stay_marked_in_a_copy_and_in_another_order() throws Exception {
+    String log =
+        call(0, "add;1;1", 3, 4)
+            + call(1, "read;nil;0", "5 :final? true", 6)
+            + call(2, "read;nil;1", 7, 8);
+
+    assertThat(PN_COUNTER.check(readText(log)).assessment())
+        .isEqualTo(Assessment.of(VIOLATED, List.of()));
+    assertThat(PN_COUNTER.outcome(log + call(3, "read;nil;0", 1, 2))).isEqualTo(VIOLATED);
+  }
+
+  @Test
+  void histories_with_different_outcomes_are_not_equal() throws Exception {
+    assertThat(TestHistories.of("0i write 1; 0f write 1; 1i read; 1o read 1"))
+        .isNotEqualTo(TestHistories.of("0i write 1; 0o write 1; 1i read; 1o read 1"));
+  }
+
+  @Test
+  void the_name_of_a_field_is_not_taken_for_a_note() throws Exception {
+    assertThat(REGISTER.outcome(call(0, "read;nil;nil", "1 \"x [CUT_OFF:]\" 0", 2)))
+        .isEqualTo(HOLDS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'#a/b ', 1001", "'#a/b ', 100000", "'#a/b [', 600", "'#_ ', 100000"})
+  void deeply_nested_tags_are_bad_input(String prefix, int count) {
+    String value = prefix.repeat(count) + "1" + (prefix.endsWith("[") ? "]".repeat(count) : "");
+
+    for (String log :
+        List.of(call(0, "write;" + value + ";nil", 1, 2), "0 :invoke :write " + value + "\n")) {
+      assertThat(TestHistories.rejection(() -> readText(log)).problem()).contains("1,000 deep");
+    }
+  }
+}
