@@ -54,7 +54,11 @@ public interface Context {
    * Runs an action in the transaction that records its step, so that it takes effect exactly once.
    * The action's tables must be in the same database as the executions. The action should take only
    * milliseconds, because the execution is locked meanwhile, and PostgreSQL ends a transaction that
-   * is idle for 5 seconds.
+   * is idle for 5 seconds. On SQLite, all other writers wait for the action.
+   *
+   * <p>The action runs at the isolation level of the data source's connections. After a
+   * serialization failure, a deadlock or a shortage such as a full disk, its changes are rolled
+   * back and it runs again.
    *
    * @throws StepFailedException if the action threw or the database rejected its changes, in this
    *     run or in the run that recorded the step. None of the action's changes are committed in

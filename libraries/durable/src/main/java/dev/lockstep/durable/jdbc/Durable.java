@@ -10,6 +10,7 @@ import dev.lockstep.durable.Value;
 import dev.lockstep.durable.execution.ExecutionStore.Input;
 import dev.lockstep.durable.execution.ProgramStep;
 import dev.lockstep.durable.jdbc.internal.EpochMillis;
+import dev.lockstep.durable.jdbc.internal.connection.SqliteDataSource;
 import dev.lockstep.durable.jdbc.internal.table.JournalDetail;
 import dev.lockstep.durable.jdbc.internal.table.SqlWork;
 import dev.lockstep.durable.jdbc.internal.table.StepName;
@@ -18,6 +19,7 @@ import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import dev.lockstep.durable.jdbc.internal.value.WhitespaceNotes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,10 +51,15 @@ import org.jspecify.annotations.Nullable;
  * again from the beginning, and takes the recorded results from the journal. A step is recorded
  * once, and its action runs at least once.
  *
- * <p><b>The database</b> is H2 or PostgreSQL. Use a connection pool, because each change borrows a
- * connection briefly, and on PostgreSQL this process keeps one to listen for notifications. A
- * change locks the row of its execution. So the changes of one execution are serialized, while
- * different executions change concurrently.
+ * <p><b>The database</b> is {@linkplain #sqlite SQLite}, PostgreSQL or H2. Except for SQLite, use a
+ * connection pool, because each change borrows a connection briefly, and on PostgreSQL this process
+ * keeps one to listen for notifications. A change locks the row of its execution. So the changes of
+ * one execution are serialized, while different executions change concurrently.
+ *
+ * <p><b>Your transactions</b> are never committed, rolled back or reconfigured. If the data source
+ * gives a thread the connection of its open transaction, as Spring's {@code
+ * TransactionAwareDataSourceProxy} does, that thread's calls join the transaction. Their changes
+ * then take effect if and only if it commits.
  *
  * <p><b>Times</b> come from the database's clock, in milliseconds. The clocks of the processes do
  * not matter.
@@ -79,6 +86,19 @@ public final class Durable implements AutoCloseable {
   /** Returns a builder for a process that runs durable executions in {@code database}. */
   public static DurableBuilder on(DataSource database) {
     return new DurableBuilder(database);
+  }
+
+  /**
+   * Returns a data source for an SQLite file, as in {@code
+   * Durable.on(Durable.sqlite(Path.of("orders.db")))}. It is thread-safe, needs neither a pool nor
+   * closing, and can also serve your own tables. Its connections wait up to a minute for other
+   * writers. The driver {@code org.xerial:sqlite-jdbc} must be on the class path.
+   *
+   * @param file a file in an existing folder on a local disk. The first connection creates it if
+   *     necessary
+   */
+  public static DataSource sqlite(Path file) {
+    return new SqliteDataSource(file);
   }
 
   /** Returns the unique name of this process in the database. */
@@ -114,7 +134,7 @@ public final class Durable implements AutoCloseable {
    * @throws UnknownProgramException if this process does not have the execution's program
    */
   public <R> Handle<R> handle(String id) {
-    return handle(requireNonNull(store.readHead(id).row()));
+    return handle(requireNonNull(store.forCaller(view -> view.readHead(id)).row()));
   }
 
   private <R> Handle<R> handle(StoredExecution row) {
@@ -139,7 +159,7 @@ public final class Durable implements AutoCloseable {
    * @throws IllegalStateException if this process is closed
    */
   public <R> Handle<R> fork(String id, int step, String newId, Duration within) {
-    StoredExecution other = store.current(id);
+    StoredExecution other = store.forCaller(view -> view.current(id));
     List<ProgramStep> steps = other.execution().steps();
     int open = 1;
     while (open <= steps.size()
@@ -171,18 +191,34 @@ public final class Durable implements AutoCloseable {
           "execution \"%s\" was not started: this process, %s, is closed; start another one"
               .formatted(id, name()));
     }
+    return store.forCaller(view -> startOrFind(view, blank, input, within, steps));
+  }
+
+  private <R> Handle<R> startOrFind(
+      JdbcStore view,
+      StoredExecution blank,
+      @Nullable Object input,
+      Duration within,
+      List<ProgramStep> steps) {
+    String id = blank.id();
     String fork = blank.origin().forkOf();
     StoredExecution existing = null;
     while (existing == null) {
       StoredExecution begun =
-          fork == null
+          fork == null && !view.isJoined()
               ? worker.claims().begin(blank, within)
-              : worker.claims().fork(blank, within, steps);
+              : worker.claims().insert(view, blank, within, steps);
       if (begun != null) {
         return handle(begun);
       }
       // The execution that had the id may have been deleted in the meantime.
-      existing = store.findHead(id);
+      existing = view.findHead(id);
+      if (existing == null && view.isJoined()) {
+        throw new DatabaseException(
+            "execution \"%s\" was started or deleted after your transaction began; nothing was changed. Roll the transaction back and repeat it"
+                .formatted(id),
+            new SQLException("serialization failure", "40001"));
+      }
     }
     checkSameExecution(existing, blank.program(), blank.input(), input);
     if (fork != null && !fork.equals(existing.origin().forkOf())) {
@@ -247,10 +283,8 @@ public final class Durable implements AutoCloseable {
 
   private Outcome settle(String id, String step, PromiseState state, String value) {
     NameValidator.requireValid("execution \"" + id + "\": the name of a call", step);
-    return store.change(
+    return change(
         id,
-        JournalDetail.STATES,
-        null,
         transaction -> {
           int i = callNumber(transaction.get(), step, transaction.time());
           if (i == 0) {
@@ -323,11 +357,13 @@ public final class Durable implements AutoCloseable {
     return resume(id);
   }
 
+  private <T> T change(String id, SqlWork<ExecutionTransaction, T> change) {
+    return store.forCaller(view -> view.change(id, JournalDetail.STATES, null, change));
+  }
+
   private boolean tryChange(String id, SqlWork<ExecutionTransaction, Optional<?>> change) {
-    return store.change(
+    return change(
         id,
-        JournalDetail.STATES,
-        null,
         transaction -> {
           StoredExecution unused = transaction.get();
           return change.apply(transaction).isPresent();
@@ -361,7 +397,7 @@ public final class Durable implements AutoCloseable {
 
   /** Returns the executions of all processes that match a search. */
   public List<Summary> find(ExecutionSearch search) {
-    return store.read(tables -> new ExecutionQueries(tables).find(search));
+    return store.forCaller(view -> view.read(tables -> new ExecutionQueries(tables).find(search)));
   }
 
   /**
@@ -376,7 +412,10 @@ public final class Durable implements AutoCloseable {
     int deleted = 0;
     int last = DELETE_BATCH_SIZE;
     while (last == DELETE_BATCH_SIZE) {
-      last = store.alter(tables -> tables.executions().deleteEnded(millis, DELETE_BATCH_SIZE));
+      last =
+          store.forCaller(
+              view ->
+                  view.alter(tables -> tables.executions().deleteEnded(millis, DELETE_BATCH_SIZE)));
       deleted += last;
     }
     return deleted;
@@ -388,7 +427,10 @@ public final class Durable implements AutoCloseable {
    * @throws UnknownExecutionException if there is no such execution
    */
   public Status status(String id) {
-    StoredExecution row = store.current(id);
+    return statusOf(store.forCaller(view -> view.current(id)));
+  }
+
+  Status statusOf(StoredExecution row) {
     Promise promise = row.execution().promise();
     List<Status.Step> steps = new ArrayList<>();
     for (ProgramStep step : row.execution().steps()) {
@@ -407,7 +449,7 @@ public final class Durable implements AutoCloseable {
     ExecutionProblem known = ExecutionProblem.of(row);
     Status status =
         new Status(
-            id,
+            row.id(),
             row.program(),
             row.execution().state(),
             promise.state(),
@@ -447,13 +489,13 @@ public final class Durable implements AutoCloseable {
    * @throws IOException if the file exists or cannot be written
    */
   public void writeLog(String id, Path file) throws IOException {
-    StoredExecution row = requireNonNull(store.readHead(id).row());
+    StoredExecution row = requireNonNull(store.forCaller(view -> view.readHead(id)).row());
     if (!row.recorded()) {
       throw new IllegalStateException(
           "execution \"%s\" was not recorded; start it from a process whose builder has recording()"
               .formatted(id));
     }
-    new ExecutionLog(store.events(id)).write(file);
+    new ExecutionLog(store.forCaller(view -> view.events(id))).write(file);
   }
 
   /**
@@ -464,6 +506,7 @@ public final class Durable implements AutoCloseable {
   @Override
   public void close() {
     worker.close(CLOSE_TIMEOUT);
+    store.connections().close();
   }
 
   JdbcStore store() {

@@ -388,8 +388,8 @@ public final class DurableBuilder {
    * @throws SchemaException if the tables have another version, or are missing and must not be
    *     created, or if an older version of the library has left executions in another schema that
    *     may belong to this pool
-   * @throws DatabaseException if the database cannot be reached, or is an H2 file with a write
-   *     delay that the database user may not change
+   * @throws DatabaseException if the database cannot be reached, is not supported, or is an H2 file
+   *     with a write delay that the database user may not change
    */
   public Durable start() {
     JdbcStore store = new JdbcStore(new ConnectionSource(database, lease), now);
@@ -397,6 +397,15 @@ public final class DurableBuilder {
       // Validate the id and the input. A time with milliseconds gives the longest id.
       StoredExecution unused = ScheduleRunner.newExecution(this, program, Instant.ofEpochMilli(1));
     }
+    try {
+      return start(store);
+    } catch (RuntimeException | Error e) {
+      store.connections().close();
+      throw e;
+    }
+  }
+
+  private Durable start(JdbcStore store) {
     store.open(createsTables);
     for (String warning : store.connections().setup().warnings()) {
       DurableLogger.warn(warning);

@@ -344,13 +344,15 @@ final class ExecutionClaimer {
   }
 
   /**
-   * Starts an execution with steps that are copied from another execution.
+   * Starts an execution in {@code target} without acquiring it. Any steps are copied from another
+   * execution.
    *
    * @return the execution, or null if the id is taken
    */
-  @Nullable StoredExecution fork(StoredExecution blank, Duration within, List<ProgramStep> steps) {
+  @Nullable StoredExecution insert(
+      JdbcStore target, StoredExecution blank, Duration within, List<ProgramStep> steps) {
     ClaimResult result =
-        store.add(
+        target.add(
             blank.id(),
             transaction -> {
               boolean isNew =
@@ -382,7 +384,7 @@ final class ExecutionClaimer {
       answer = new Acquired(name, e, started.execution().version(), List.of());
     }
     StoredExecution row = started;
-    OptionalLong time = store.runStatement(tables -> tables.singleTrip().insertNow(row));
+    OptionalLong time = store.writeInOneTrip(tables -> tables.singleTrip().insertNow(row));
     if (time.isEmpty()) {
       return ClaimResult.NOTHING;
     }

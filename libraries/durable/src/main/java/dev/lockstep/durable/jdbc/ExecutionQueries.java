@@ -2,6 +2,7 @@ package dev.lockstep.durable.jdbc;
 
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import dev.lockstep.durable.jdbc.internal.table.QueueRows;
 import dev.lockstep.durable.jdbc.internal.table.TableAccess;
 import java.sql.ResultSet;
@@ -64,14 +65,15 @@ final class ExecutionQueries {
     List<Object> arguments = new ArrayList<>();
     // A pending execution is due at once unless it waits for a retry, even if the clock went back.
     String select =
-        ("(SELECT id, task_state, CASE WHEN task_state = 'PENDING' AND lease_until = 0 THEN"
-                + " LEAST(0, due_at - %1$s) ELSE due_at - %1$s END FROM durable_execution")
-            .formatted(tables.nowOfStatement());
+        (tables.dialect() == SqlDialect.SQLITE ? "SELECT * FROM " : "")
+            + ("(SELECT id, task_state, CASE WHEN task_state = 'PENDING' AND lease_until = 0 THEN"
+                    + " %2$s(0, due_at - %1$s) ELSE due_at - %1$s END FROM durable_execution")
+                .formatted(tables.nowOfStatement(), tables.dialect().least());
     String sql = "";
     if (!programs.isEmpty() && free > 0) {
       String pending = select + " WHERE task_state = 'PENDING' AND waits_in = ? AND " + isRunnable;
-      String first = " ORDER BY due_at FETCH FIRST %s ROWS ONLY) UNION ALL ";
-      sql = pending + first.formatted(free);
+
+      sql = pending + earliest(free);
       arguments.add("");
       arguments.addAll(programsAndVersion);
       for (Map.Entry<String, Integer> queue : queues.entrySet()) {
@@ -82,7 +84,7 @@ final class ExecutionQueries {
                 + QueueRows.COUNT_RUNNING
                 + ") < "
                 + limit
-                + first.formatted(Math.min(free, limit));
+                + earliest(Math.min(free, limit));
         arguments.add(queue.getKey());
         arguments.addAll(programsAndVersion);
         arguments.add(queue.getKey());
@@ -93,26 +95,23 @@ final class ExecutionQueries {
           select
               + " WHERE task_state = 'HALTED' AND waits_in = '' AND due_at >= ? AND mismatched AND "
               + isRunnable
-              + " ORDER BY due_at FETCH FIRST "
-              + halted
-              + " ROWS ONLY) UNION ALL ";
+              + earliest(halted);
       arguments.add(since);
       arguments.addAll(programsAndVersion);
     }
     for (String state : List.of("ACQUIRED", "SUSPENDED")) {
-      sql +=
-          select
-              + " WHERE task_state = '"
-              + state
-              + "' AND waits_in = '' ORDER BY due_at FETCH FIRST "
-              + maxOthers
-              + " ROWS ONLY) UNION ALL ";
+      sql += select + " WHERE task_state = '" + state + "' AND waits_in = ''" + earliest(maxOthers);
     }
     return tables.list(
         sql.substring(0, sql.length() - " UNION ALL ".length()),
         row ->
             new DueExecution(row.getString(1), TaskState.valueOf(row.getString(2)), row.getLong(3)),
         arguments.toArray());
+  }
+
+  /** Returns the end of one query in a union. */
+  private String earliest(int rows) {
+    return " ORDER BY due_at" + tables.dialect().limit(rows) + ") UNION ALL ";
   }
 
   private static String versionCondition(@Nullable String version) {
@@ -125,7 +124,7 @@ final class ExecutionQueries {
         "SELECT id FROM durable_execution WHERE task_state IN ('PENDING', 'HALTED')"
             + " AND deadline <= "
             + tables.nowOfStatement()
-            + " FETCH FIRST 64 ROWS ONLY");
+            + tables.dialect().limit(64));
   }
 
   /** Returns those of the given ids whose executions exist and have not ended. */
@@ -142,8 +141,8 @@ final class ExecutionQueries {
     return !tables
         .queryStrings(
             "SELECT id FROM durable_execution WHERE task_state IN ('PENDING', 'ACQUIRED',"
-                + " 'SUSPENDED', 'HALTED') AND program = ? AND deadline > ? FETCH FIRST 1 ROWS"
-                + " ONLY",
+                + " 'SUSPENDED', 'HALTED') AND program = ? AND deadline > ?"
+                + tables.dialect().limit(1),
             program,
             time)
         .isEmpty();
@@ -171,7 +170,9 @@ final class ExecutionQueries {
                 + " deadline, worker, problem, CASE WHEN promise_state <> 'RESOLVED' THEN (SELECT"
                 + " CASE WHEN s.kind = 'RETURN' AND s.promise_state = 'REJECTED' THEN"
                 + " s.promise_value END FROM durable_step s WHERE s.execution = e.id ORDER BY"
-                + " s.step DESC FETCH FIRST 1 ROWS ONLY) END, mismatched FROM durable_execution e"
+                + " s.step DESC"
+                + tables.dialect().limit(1)
+                + ") END, mismatched FROM durable_execution e"
                 + " WHERE id > ?");
     arguments.add(search.after());
     if (search.program() != null) {
@@ -194,7 +195,7 @@ final class ExecutionQueries {
       sql.append(" AND started_at < ?");
       arguments.add(search.startedBefore().toEpochMilli());
     }
-    sql.append(" ORDER BY id FETCH FIRST ").append(search.limit()).append(" ROWS ONLY");
+    sql.append(" ORDER BY id").append(tables.dialect().limit(search.limit()));
     return tables.list(sql.toString(), ExecutionQueries::summary, arguments.toArray());
   }
 

@@ -5,11 +5,13 @@ import static java.util.Objects.requireNonNull;
 import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import dev.lockstep.durable.jdbc.internal.table.ExecutionRows;
 import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -68,9 +70,17 @@ public final class Handle<R> {
    *     says what may be holding it up
    * @throws ValueException if the result is not an {@code R}
    * @throws DatabaseException if the database cannot be reached
+   * @throws IllegalStateException if the execution has not ended, and this thread's open
+   *     transaction has started or changed it, or is on SQLite. The execution would wait for that
+   *     transaction
    * @throws InterruptedException if this thread is interrupted while it waits
    */
   public R get(Duration atMost) throws InterruptedException {
+    Optional<Promise> known =
+        durable.store().forCaller(view -> view.isJoined() ? outcomeWithin(view) : Optional.empty());
+    if (known.isPresent()) {
+      return result(known.get());
+    }
     CompletionWaiters endings = durable.store().waiters();
     CompletionWaiters.Waiter waiting = endings.register(id, startedAt);
     try {
@@ -78,6 +88,25 @@ public final class Handle<R> {
     } finally {
       endings.unregister(id, waiting);
     }
+  }
+
+  /** Returns the outcome for a caller in a transaction, or empty if that caller may wait for it. */
+  private Optional<Promise> outcomeWithin(JdbcStore transaction) {
+    StoredExecution seen = transaction.findState(id);
+    if (seen != null && seen.execution().promise().isSettled()) {
+      return Optional.of(seen.execution().promise());
+    }
+    boolean blocksExecution = transaction.dialect() == SqlDialect.SQLITE;
+    if (!blocksExecution && seen != null) {
+      StoredExecution committed = durable.store().findState(id);
+      blocksExecution = committed == null || committed.revision() < seen.revision();
+    }
+    if (blocksExecution) {
+      throw new IllegalStateException(
+          "execution \"%s\" may be waiting for this thread's open transaction; commit it before you call get"
+              .formatted(id));
+    }
+    return Optional.empty();
   }
 
   private Promise await(CompletableFuture<Promise> ended, Duration atMost)
@@ -97,7 +126,7 @@ public final class Handle<R> {
       long polledAt = System.nanoTime();
       long left = end - polledAt;
       if (left <= 0) {
-        throw stillRunning(durable.status(id), atMost);
+        throw stillRunning(durable.statusOf(durable.store().current(id)), atMost);
       }
       // Poll at a quarter of the time waited so far, which adds at most a quarter to the wait.
       Duration minPause = durable.holds(id) ? MIN_PAUSE_IF_LOCAL : MIN_PAUSE;

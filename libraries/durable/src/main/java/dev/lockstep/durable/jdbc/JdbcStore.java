@@ -9,6 +9,8 @@ import dev.lockstep.durable.jdbc.internal.connection.ConnectionSource;
 import dev.lockstep.durable.jdbc.internal.connection.DatabaseSetup;
 import dev.lockstep.durable.jdbc.internal.connection.SchemaLocator;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
+import dev.lockstep.durable.jdbc.internal.connection.SqliteWriter;
+import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import dev.lockstep.durable.jdbc.internal.table.EventRows;
 import dev.lockstep.durable.jdbc.internal.table.ExecutionRows;
@@ -18,7 +20,6 @@ import dev.lockstep.durable.jdbc.internal.table.SchemaMigration;
 import dev.lockstep.durable.jdbc.internal.table.SqlWork;
 import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import dev.lockstep.durable.jdbc.internal.table.TableAccess;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -26,10 +27,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,10 @@ final class JdbcStore {
   private static final int MAX_IDLE_TIMEOUTS = 3;
 
   private static final Duration FIRST_DELAY = Duration.ofMillis(10);
+  private static final Duration MAX_DELAY = Duration.ofMillis(640);
+
+  /** The limit of attempts after serialization failures, which are routine above READ COMMITTED. */
+  private static final int MAX_ATTEMPTS_IN_CONFLICT = 24;
 
   private final ConnectionSource connections;
   private final @Nullable String now;
@@ -61,6 +68,13 @@ final class JdbcStore {
   private final CompletionWaiters waiters = new CompletionWaiters();
   private final AtomicBoolean wasBlocked = new AtomicBoolean();
   private volatile Consumer<Change> listener = change -> {};
+  private final SqliteWriter sqliteWriter;
+  private final JoinedChanges joinedChanges;
+
+  /**
+   * The caller's transaction in which this store works, or null if it runs its own transactions.
+   */
+  private final @Nullable BorrowedConnection joined;
 
   /**
    * Creates a store.
@@ -70,6 +84,49 @@ final class JdbcStore {
   JdbcStore(ConnectionSource connections, @Nullable String now) {
     this.connections = connections;
     this.now = now;
+    this.sqliteWriter = new SqliteWriter(connections, journals::invalidateAll);
+    this.joinedChanges = new JoinedChanges(this);
+    this.joined = null;
+  }
+
+  /**
+   * Creates a store for one call. It has its own cache, because it sees changes that may be rolled
+   * back.
+   */
+  private JdbcStore(JdbcStore shared, BorrowedConnection joined) {
+    this.connections = shared.connections;
+    this.now = shared.now;
+    this.sqliteWriter = shared.sqliteWriter;
+    this.joinedChanges = shared.joinedChanges;
+    this.joined = joined;
+  }
+
+  /**
+   * Runs a call of the application on a store in the caller's open transaction, or on this store if
+   * there is none.
+   */
+  <T> T forCaller(Function<JdbcStore, T> call) {
+    DeferredInterrupt interrupt =
+        DeferredInterrupt.beginIf(!connections.setup().survivesInterrupts());
+    try (interrupt;
+        BorrowedConnection open =
+            withRetries(() -> Optional.ofNullable(connections.join()), false).orElse(null)) {
+      return call.apply(open == null ? this : new JdbcStore(this, open));
+    } catch (SQLException e) {
+      throw translate(e);
+    }
+  }
+
+  boolean isJoined() {
+    return joined != null;
+  }
+
+  JoinedChanges joinedChanges() {
+    return joinedChanges;
+  }
+
+  SqlDialect dialect() {
+    return connections.setup().dialect();
   }
 
   /** Returns the alarm that rings when there may be work for this process. */
@@ -107,7 +164,7 @@ final class JdbcStore {
   void open(boolean create) {
     try {
       DatabaseSetup unused = withRetries(connections::examine, false);
-    } catch (DatabaseSetup.WriteDelayException e) {
+    } catch (DatabaseSetup.UnsuitableException e) {
       throw new DatabaseException(String.valueOf(e.getMessage()), null);
     } catch (SchemaLocator.AmbiguousSchemaException e) {
       throw new SchemaException(String.valueOf(e.getMessage()), null);
@@ -116,7 +173,7 @@ final class JdbcStore {
       withRetries(
           () ->
               withConnection(
-                  Connection.TRANSACTION_READ_COMMITTED,
+                  TransactionKind.WRITE,
                   tables -> {
                     tables.migration().create();
                     return true;
@@ -158,17 +215,34 @@ final class JdbcStore {
    * from one snapshot.
    */
   <T> T read(SqlWork<TableAccess, T> work) {
-    return withRetries(() -> withConnection(Connection.TRANSACTION_REPEATABLE_READ, work), false);
+    return withRetries(() -> withConnection(TransactionKind.READ, work), false);
   }
 
   /** Returns whether the database supports {@code SingleTripWrites}. */
   boolean supportsSingleTripWrites() {
-    return connections.setup().dialect() == SqlDialect.POSTGRESQL;
+    return dialect() == SqlDialect.POSTGRESQL || dialect() == SqlDialect.SQLITE;
+  }
+
+  /** Runs and commits one of the {@code SingleTripWrites}. */
+  <T> T writeInOneTrip(SqlWork<TableAccess, T> write) {
+    return dialect() == SqlDialect.SQLITE ? alter(write) : runStatement(write);
   }
 
   /** Runs a single statement in auto-commit mode. */
   <T> T runStatement(SqlWork<TableAccess, T> statement) {
-    return withRetries(() -> withConnection(Connection.TRANSACTION_NONE, statement), false);
+    return withRetries(
+        () -> {
+          try {
+            return withConnection(TransactionKind.STATEMENT, statement);
+          } catch (SQLException e) {
+            if (isJoined() || dialect() != SqlDialect.POSTGRESQL || !SqlDialect.isConflict(e)) {
+              throw e;
+            }
+            // The statement has run at the pool's isolation level, but needs only READ COMMITTED.
+            return alter(statement);
+          }
+        },
+        false);
   }
 
   /**
@@ -223,7 +297,7 @@ final class JdbcStore {
     return withRetries(
         () ->
             withConnection(
-                Connection.TRANSACTION_READ_COMMITTED,
+                TransactionKind.WRITE,
                 tables -> {
                   tables.beginChange();
                   return work.apply(tables);
@@ -243,23 +317,35 @@ final class JdbcStore {
       JournalDetail journal,
       @Nullable StoredExecution known,
       SqlWork<ExecutionTransaction, T> change) {
-    return change(id, journal, known, /* waits= */ true, change);
+    return change(TransactionKind.WRITE, id, journal, known, change);
+  }
+
+  /** Changes an execution in a transaction of the given kind. */
+  <T> T change(
+      TransactionKind kind,
+      String id,
+      JournalDetail journal,
+      @Nullable StoredExecution known,
+      SqlWork<ExecutionTransaction, T> change) {
+    return change(kind, id, journal, known, /* waits= */ true, change);
   }
 
   /**
    * Changes an execution without waiting for its lock. A locked execution is treated as missing.
    */
   <T> T changeIfFree(String id, JournalDetail journal, SqlWork<ExecutionTransaction, T> change) {
-    return change(id, journal, null, /* waits= */ false, change);
+    return change(TransactionKind.WRITE, id, journal, null, /* waits= */ false, change);
   }
 
   private <T> T change(
+      TransactionKind kind,
       String id,
       JournalDetail journal,
       @Nullable StoredExecution known,
       boolean waits,
       SqlWork<ExecutionTransaction, T> change) {
     return runAndAnnounce(
+        kind,
         tables -> {
           ExecutionRows.Head head =
               journals.load(
@@ -286,28 +372,47 @@ final class JdbcStore {
    */
   <T> T inTransaction(SqlWork<ExecutionTransaction, T> change) {
     return runAndAnnounce(
-        tables -> new ExecutionTransaction(tables, "(none)", null, tables.time()), change);
+        TransactionKind.WRITE,
+        tables -> new ExecutionTransaction(tables, "(none)", null, tables.time()),
+        change);
   }
 
   /** Runs and commits a transaction, and then announces its changes within this process. */
   private <T> T runAndAnnounce(
-      SqlWork<TableAccess, ExecutionTransaction> begin, SqlWork<ExecutionTransaction, T> work) {
+      TransactionKind kind,
+      SqlWork<TableAccess, ExecutionTransaction> begin,
+      SqlWork<ExecutionTransaction, T> work) {
     AtomicReference<@Nullable ExecutionTransaction> last = new AtomicReference<>();
     T result =
         withRetries(
             () ->
                 withConnection(
-                    Connection.TRANSACTION_READ_COMMITTED,
+                    kind,
                     tables -> {
                       ExecutionTransaction transaction = begin.apply(tables);
                       last.set(transaction);
                       T done = work.apply(transaction);
                       ChildExecutions.settleParentCall(transaction, journals);
+                      refuseChangeOfRunningStep(transaction);
                       return done;
                     }),
             false);
     announce(requireNonNull(last.get()));
     return result;
+  }
+
+  /**
+   * Refuses a change of the execution whose step has made this call, because the step would
+   * overwrite it.
+   */
+  private void refuseChangeOfRunningStep(ExecutionTransaction change) {
+    StoredExecution row = change.row();
+    if (joined != null && row != null && change.isStored() && row.id().equals(joined.execution())) {
+      throw new IllegalStateException(
+          "execution \"%s\" cannot be changed from within its own transact; nothing was changed. Make the call in a step with run"
+              .formatted(row.id()));
+    }
+    change.others().forEach(this::refuseChangeOfRunningStep);
   }
 
   private static ExecutionTransaction begin(
@@ -335,7 +440,10 @@ final class JdbcStore {
    * @param add the change, which must flush in order to learn whether the id was free
    */
   <T> T add(String id, SqlWork<ExecutionTransaction, T> add) {
-    return runAndAnnounce(tables -> new ExecutionTransaction(tables, id, null, tables.time()), add);
+    return runAndAnnounce(
+        TransactionKind.WRITE,
+        tables -> new ExecutionTransaction(tables, id, null, tables.time()),
+        add);
   }
 
   private void announce(ExecutionTransaction committed) {
@@ -353,6 +461,10 @@ final class JdbcStore {
    * @param hasEnded whether the change ended the execution
    */
   void announce(StoredExecution row, long time, boolean isNew, boolean hasEnded) {
+    if (isJoined()) {
+      joinedChanges.add(row, isNew, hasEnded);
+      return;
+    }
     TaskState state = row.execution().state();
     listener.accept(new Change(row, isNew, hasEnded));
     if (state == TaskState.PENDING) {
@@ -368,20 +480,28 @@ final class JdbcStore {
   }
 
   /**
-   * Runs {@code work} on a borrowed connection, and commits.
-   *
-   * @param isolation the isolation level, or {@code TRANSACTION_NONE} for auto-commit mode
+   * Runs {@code work} in the caller's transaction, or else on a borrowed connection, which it
+   * commits.
    */
-  private <T> T withConnection(int isolation, SqlWork<TableAccess, T> work) throws SQLException {
+  private <T> T withConnection(TransactionKind kind, SqlWork<TableAccess, T> work)
+      throws SQLException {
+    BorrowedConnection.Work<T> onTables = borrowed -> work.apply(new TableAccess(borrowed, now));
+    if (joined != null) {
+      return connections.runJoined(joined, kind, onTables);
+    }
+    if (dialect() == SqlDialect.SQLITE && kind == TransactionKind.WRITE) {
+      return sqliteWriter.write(onTables);
+    }
+    if (dialect() == SqlDialect.SQLITE && kind == TransactionKind.STEP) {
+      return sqliteWriter.writeAlone(onTables);
+    }
     DeferredInterrupt interrupt =
         DeferredInterrupt.beginIf(!connections.setup().survivesInterrupts());
     try (interrupt;
         BorrowedConnection borrowed = connections.borrow()) {
       try {
-        if (isolation != Connection.TRANSACTION_NONE) {
-          borrowed.begin(isolation);
-        }
-        T result = work.apply(new TableAccess(borrowed, now));
+        borrowed.begin(kind);
+        T result = onTables.apply(borrowed);
         borrowed.commit();
         return result;
       } catch (SQLException e) {
@@ -402,7 +522,7 @@ final class JdbcStore {
     T make() throws SQLException;
   }
 
-  private static <T> T withRetries(Attempt<T> attempt, boolean always) {
+  private <T> T withRetries(Attempt<T> attempt, boolean always) {
     Duration delay = FIRST_DELAY;
     int idleTimeouts = 0;
     for (int i = 1; ; i++) {
@@ -410,17 +530,27 @@ final class JdbcStore {
         return attempt.make();
       } catch (SQLException e) {
         idleTimeouts += SqlDialect.isIdleTimeout(e) ? 1 : 0;
-        boolean isEnough = i >= MAX_ATTEMPTS || idleTimeouts >= MAX_IDLE_TIMEOUTS;
+        int maxAttempts = SqlDialect.isConflict(e) ? MAX_ATTEMPTS_IN_CONFLICT : MAX_ATTEMPTS;
+        // Only the caller can repeat the caller's transaction.
+        boolean isEnough = isJoined() || i >= maxAttempts || idleTimeouts >= MAX_IDLE_TIMEOUTS;
         if (isEnough || !(always || SqlDialect.isRolledBack(e))) {
           throw translate(e);
         }
       }
-      LockSupport.parkNanos(delay.toNanos());
-      delay = delay.multipliedBy(2);
+      LockSupport.parkNanos(withJitter(delay).toNanos());
+      delay = delay.compareTo(MAX_DELAY) < 0 ? delay.multipliedBy(2) : delay;
     }
   }
 
-  private static DurableException translate(SQLException e) {
+  /**
+   * Returns between a half and the whole of a delay, so that transactions that have collided do not
+   * collide again.
+   */
+  static Duration withJitter(Duration delay) {
+    return delay.minusNanos(ThreadLocalRandom.current().nextLong(delay.toNanos() / 2 + 1));
+  }
+
+  private DurableException translate(SQLException e) {
     if (SqlDialect.isNoTable(e)) {
       return new SchemaException(
           "the database has no tables of durable executions ("
@@ -433,19 +563,25 @@ final class JdbcStore {
     if (SqlDialect.isValueRejected(e)) {
       return new ValueException(
           "the database cannot store a value, SQL state %s: %s. Make it smaller, or use UTF-8"
-              .formatted(e.getSQLState(), e.getMessage()),
+              .formatted(SqlDialect.stateOf(e), e.getMessage()),
+          e);
+    }
+    if (isJoined()) {
+      return new DatabaseException(
+          "the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it"
+              .formatted(SqlDialect.stateOf(e), e.getMessage()),
           e);
     }
     if (SqlDialect.isCausedByProxy(e)) {
       return new DatabaseException(
           "the database failed, SQL state %s: %s. A proxy seems to give each transaction another"
-                  .formatted(e.getSQLState(), e.getMessage())
+                  .formatted(SqlDialect.stateOf(e), e.getMessage())
               + " connection: add prepareThreshold=0 to the URL",
           e);
     }
     return new DatabaseException(
         "the database failed, SQL state %s: %s. See that it can be reached, then ask again: asking"
-                .formatted(e.getSQLState(), e.getMessage())
+                .formatted(SqlDialect.stateOf(e), e.getMessage())
             + " twice does no harm",
         e);
   }
@@ -503,9 +639,27 @@ final class JdbcStore {
    * see the same state.
    */
   StoredExecution current(String id) {
+    if (isJoined()) {
+      return asSeenByCaller(id);
+    }
     ExecutionRows.Head head = readWithJournal(id);
     StoredExecution row = requireNonNull(head.row());
     return row.hasOverdue(head.time()) ? expire(id) : row;
+  }
+
+  /**
+   * Reads an execution in the caller's transaction, which may be read-only, and may have no
+   * snapshot.
+   */
+  private StoredExecution asSeenByCaller(String id) {
+    while (true) {
+      StoredExecution head = requireNonNull(readHead(id).row());
+      StoredExecution whole = read(tables -> tables.steps().withSteps(head, /* hasValues= */ true));
+      StoredExecution after = findState(id);
+      if (after != null && head.isSame(after) && after.revision() == head.revision()) {
+        return whole;
+      }
+    }
   }
 
   /** Records the timeouts of an execution and its steps, and returns the new state. */

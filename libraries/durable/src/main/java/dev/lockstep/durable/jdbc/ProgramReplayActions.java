@@ -6,6 +6,7 @@ import dev.lockstep.durable.jdbc.ProgramReplayJournal.Result;
 import dev.lockstep.durable.jdbc.ProgramReplayJournal.WorkerRequest;
 import dev.lockstep.durable.jdbc.internal.connection.BorrowedConnection;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
+import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import dev.lockstep.durable.jdbc.internal.table.StepName;
 import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import java.lang.reflect.Type;
@@ -231,6 +232,11 @@ final class ProgramReplayActions {
       this.note = orderGuard.note(OrderGuard.variablesOf(action));
     }
 
+    @Override
+    public TransactionKind kind() {
+      return TransactionKind.STEP;
+    }
+
     /** Runs the action, unless an earlier attempt was committed without an acknowledgement. */
     @Override
     public Message messageIn(ExecutionTransaction transaction) throws SQLException {
@@ -257,7 +263,8 @@ final class ProgramReplayActions {
         // Many libraries wrap the SQLException.
         SQLException sqlException = SqlDialect.causeOf(e);
         if (sqlException != null
-            && (SqlDialect.isRolledBack(sqlException)
+            && (SqlDialect.isPassing(SqlDialect.passingCauseOr(sqlException))
+                || connection.hasLostH2File()
                 || SqlDialect.isConnectionLost(sqlException, connection.connection()))) {
           throw sqlException;
         }

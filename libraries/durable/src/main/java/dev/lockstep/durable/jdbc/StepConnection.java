@@ -1,12 +1,16 @@
 package dev.lockstep.durable.jdbc;
 
 import dev.lockstep.durable.jdbc.internal.connection.BorrowedConnection;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.Statement;
+import java.util.Deque;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +26,20 @@ final class StepConnection implements InvocationHandler {
 
   private final Connection connection;
 
+  /**
+   * The action's open statements on SQLite, where one that stays open would block the commit or
+   * keep an old snapshot.
+   */
+  private final Deque<Statement> statements = new ConcurrentLinkedDeque<>();
+
+  private final boolean closesStatements;
+
   /** The call with which the action tried to end its transaction, or null if there was none. */
   private volatile @Nullable String forbiddenCall;
 
-  private StepConnection(Connection connection) {
-    this.connection = connection;
+  private StepConnection(BorrowedConnection borrowed) {
+    this.connection = borrowed.connection();
+    this.closesStatements = borrowed.setup().dialect() == SqlDialect.SQLITE;
   }
 
   /**
@@ -36,12 +49,22 @@ final class StepConnection implements InvocationHandler {
    * @throws Exception any exception that the action throws
    */
   static <T> T run(InTransaction<T> action, BorrowedConnection borrowed) throws Exception {
-    StepConnection own = new StepConnection(borrowed.connection());
+    StepConnection own = new StepConnection(borrowed);
     Connection given =
         (Connection)
             Proxy.newProxyInstance(
                 StepConnection.class.getClassLoader(), new Class<?>[] {Connection.class}, own);
-    T result = borrowed.runAction(() -> action.run(given));
+    T result =
+        borrowed.runAction(
+            () -> {
+              try {
+                return action.run(given);
+              } finally {
+                for (Statement statement : own.statements) {
+                  statement.close();
+                }
+              }
+            });
     if (own.forbiddenCall != null) {
       throw new IllegalStateException(
           ("the action has called %s on its connection, whose transaction also records the step;"
@@ -76,7 +99,14 @@ final class StepConnection implements InvocationHandler {
       return proxy == first;
     }
     try {
-      return method.invoke(connection, arguments);
+      Object result = method.invoke(connection, arguments);
+      if (closesStatements && result instanceof Statement statement) {
+        if (!statements.isEmpty() && statements.getLast().isClosed()) {
+          statements.removeLast();
+        }
+        statements.add(statement);
+      }
+      return result;
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }

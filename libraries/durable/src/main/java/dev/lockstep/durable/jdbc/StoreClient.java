@@ -7,6 +7,7 @@ import dev.lockstep.durable.execution.Message;
 import dev.lockstep.durable.execution.Message.Create;
 import dev.lockstep.durable.jdbc.internal.CountingSignal;
 import dev.lockstep.durable.jdbc.internal.EpochMillis;
+import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import dev.lockstep.durable.jdbc.internal.table.EventCodec;
 import dev.lockstep.durable.jdbc.internal.table.JournalDetail;
 import dev.lockstep.durable.jdbc.internal.table.StepName;
@@ -63,6 +64,10 @@ final class StoreClient {
   interface Request {
     Message messageIn(ExecutionTransaction transaction) throws SQLException;
 
+    default TransactionKind kind() {
+      return TransactionKind.WRITE;
+    }
+
     /** Called if the database fails the transaction. Throws if a retry would be useless. */
     default void onFailure(SQLException why) {}
   }
@@ -84,7 +89,7 @@ final class StoreClient {
     long after = JdbcStore.time(known, 0);
     StepName name = StepName.parse(done.name());
     OptionalLong written =
-        store.runStatement(
+        store.writeInOneTrip(
             tables ->
                 isLast
                     ? tables
@@ -134,6 +139,7 @@ final class StoreClient {
                 request,
                 () ->
                     store.change(
+                        request.kind(),
                         id,
                         JournalDetail.VALUES,
                         copyOrPrefetch(known, isRetry),
@@ -338,7 +344,7 @@ final class StoreClient {
         settings.report(e);
       }
       failures++;
-      closing.sleepUnlessSent(settings.backoff(failures));
+      closing.sleepUnlessSent(JdbcStore.withJitter(settings.backoff(failures)));
     } while (closing.count() == 0);
     throw new ExecutionLostError(id);
   }

@@ -69,6 +69,7 @@ final class WorkPoller {
               ? settings.polling
               : INTERVAL_WHILE_LISTENING;
       try {
+        store.joinedChanges().announceCommitted();
         schedules.startDue();
         poll();
         if (System.nanoTime() - nextScan >= 0) {

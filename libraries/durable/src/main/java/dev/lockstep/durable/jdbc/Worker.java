@@ -7,6 +7,7 @@ import dev.lockstep.durable.TaskState;
 import dev.lockstep.durable.execution.ExecutionWorker.Run;
 import dev.lockstep.durable.execution.Message.Acquired;
 import dev.lockstep.durable.jdbc.internal.CountingSignal;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import dev.lockstep.durable.jdbc.internal.table.EventCodec;
 import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import dev.lockstep.durable.jdbc.internal.table.TableAccess;
@@ -81,7 +82,7 @@ final class Worker {
     // If a program's thread started the timer's thread, that would pass the program's thread-local
     // values on to other programs.
     timer.prestartCoreThread();
-    if (store.supportsSingleTripWrites()) {
+    if (store.dialect() == SqlDialect.POSTGRESQL) {
       notifications.start();
     }
   }

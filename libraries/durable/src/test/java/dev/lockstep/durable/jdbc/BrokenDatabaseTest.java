@@ -163,14 +163,20 @@ class BrokenDatabaseTest extends OnEachDatabase {
     CountDownLatch answered = new CountDownLatch(1);
     ThreadLocal<Boolean> breaks = new ThreadLocal<>();
     DataSource database =
-        before(
-            "commit",
+        JdbcProxies.source(
             () -> {
-              if (breaks.get() != null) {
-                breaks.remove();
-                clock.move(Duration.ofSeconds(2));
-                throw new SQLException("the connection broke", "08006");
-              }
+              Connection connection = fixture.pool.getConnection();
+              return JdbcProxies.before(
+                  "commit",
+                  connection,
+                  () -> {
+                    if (breaks.get() != null) {
+                      breaks.remove();
+                      connection.rollback();
+                      clock.move(Duration.ofSeconds(2));
+                      throw new SQLException("the connection broke", "08006");
+                    }
+                  });
             });
     DurableProgram<String, String> program =
         (context, input) -> {

@@ -186,6 +186,9 @@ class ChildExecutionsTest extends OnEachDatabase {
   /** Children wait for their parents' locks, so waiting in the other direction could deadlock. */
   @Test
   void a_parent_does_not_wait_for_an_execution_that_has_the_id_of_its_child() throws Exception {
+    if (!database.hasRowLocks()) {
+      return;
+    }
     Durable durable = startParent("f");
     durable.run("h/child", "waits", "", LONG);
     DurableFixture.until(() -> durable.status("h/child").taskState() == TaskState.SUSPENDED);
@@ -202,6 +205,9 @@ class ChildExecutionsTest extends OnEachDatabase {
   @Test
   void a_child_does_not_wait_for_a_later_execution_that_has_the_id_of_its_parent()
       throws Exception {
+    if (!database.hasRowLocks()) {
+      return;
+    }
     Durable durable = startParent("f");
     durable.run("g", "parent", "waits", LONG);
     DurableFixture.until(() -> durable.status("g").taskState() == TaskState.SUSPENDED);

@@ -86,7 +86,7 @@ final class CrashWorker {
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }
 
-  /** Returns a connection pool for H2 or PostgreSQL. */
+  /** Returns a connection pool for a URL. */
   static DataSource pool(String url) {
     return url.startsWith("jdbc:h2:")
         ? JdbcConnectionPool.create(url, "", "")

@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.durable.jdbc.internal.WakeUpAlarm;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import dev.lockstep.waiting.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.h2.jdbcx.JdbcConnectionPool;
@@ -53,6 +56,17 @@ final class DurableFixture implements AutoCloseable {
       JdbcConnectionPool h2 = JdbcConnectionPool.create(url, "", "");
       pool = h2;
       connections = h2::dispose;
+    } else if (database == Database.SQLITE) {
+      Path file = Path.of(System.getProperty("java.io.tmpdir"), name + ".db");
+      // Only processes crash in these tests, so the fixture's own statements need no sync.
+      url = "jdbc:sqlite:" + file + "?synchronous=NORMAL&busy_timeout=" + TIMEOUT.toMillis();
+      SimpleConnectionPool sqlite = new SimpleConnectionPool(url);
+      pool = sqlite.source();
+      connections =
+          () -> {
+            sqlite.close();
+            Stream.of("", "-wal", "-shm").forEach(end -> Path.of(file + end).toFile().delete());
+          };
     } else {
       url = Postgres.server().orElseThrow().url(name);
       SimpleConnectionPool postgres = new SimpleConnectionPool(url);
@@ -80,6 +94,11 @@ final class DurableFixture implements AutoCloseable {
       return builder;
     }
 
+    /** Advances the clock within a transaction, which on SQLite blocks all other writers. */
+    void move(Connection connection, Duration by) throws SQLException {
+      execute(connection, "UPDATE hand SET millis = millis + " + by.toMillis());
+    }
+
     void move(Duration by) {
       execute("UPDATE hand SET millis = millis + " + by.toMillis());
     }
@@ -103,8 +122,18 @@ final class DurableFixture implements AutoCloseable {
 
   /** Executes a script that is a resource of this package. */
   void executeScript(String name) throws IOException {
-    try (InputStream script = DurableFixture.class.getResourceAsStream(name)) {
-      execute(new String(Objects.requireNonNull(script, name).readAllBytes(), UTF_8));
+    try (InputStream script = DurableFixture.class.getResourceAsStream(name);
+        Connection connection = pool.getConnection();
+        Statement statement = connection.createStatement()) {
+      String sql = new String(Objects.requireNonNull(script, name).readAllBytes(), UTF_8);
+      if (SqlDialect.of(connection) == SqlDialect.SQLITE) {
+        // With execute, SQLite's driver would run only the first statement.
+        statement.executeUpdate(SqlDialect.SQLITE.adaptDefinition(sql));
+      } else {
+        statement.execute(sql);
+      }
+    } catch (SQLException e) {
+      throw new AssertionError(e);
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests the kinds of steps that a program can take, and their results. */
+@OnEachDatabase.On({Database.H2, Database.SQLITE, Database.POSTGRESQL})
 class DurableTest extends OnEachDatabase {
 
   record Order(String item, int cents) {}

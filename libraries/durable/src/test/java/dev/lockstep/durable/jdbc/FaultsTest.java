@@ -401,6 +401,9 @@ class FaultsTest extends OnEachDatabase {
   /** The test holds the lock like a process that stalls within a transaction. */
   @Test
   void a_lock_on_one_execution_does_not_block_others() throws Exception {
+    if (!database.hasRowLocks()) {
+      return;
+    }
     Durable durable = fixture.start(program("old"));
     Handle<String> locked = durable.run("locked", "p", "", LONG);
     fixture.whileLocked(

@@ -200,7 +200,10 @@ class H2FileTest {
       assertThat(durable.<String>run("g", "echo", "open", LONG).get(LONG_TIMEOUT))
           .isEqualTo("open");
       assertThat(durable.store().connections().setup().warnings())
-          .anyMatch(warning -> warning.contains("steps are not interrupted"));
+          .singleElement()
+          .asString()
+          .contains(
+              "may not survive a power cut", "DurableDatabases.copy", "steps are not interrupted");
     } finally {
       pool.dispose();
     }

@@ -388,9 +388,12 @@ class H2RollbackTest {
     return "CALL ABORT_SESSION(%s)".formatted(text(connection, "SELECT SESSION_ID()"));
   }
 
+  /** Returns the warnings after the one that every H2 file gets. */
   private List<String> startupWarnings() {
     try (Durable durable = Durable.on(JdbcProxies.source(this::connect)).start()) {
-      return durable.store().connections().setup().warnings();
+      List<String> warnings = durable.store().connections().setup().warnings();
+      assertThat(warnings.getFirst()).contains("may not survive a power cut");
+      return warnings.subList(1, warnings.size());
     }
   }
 

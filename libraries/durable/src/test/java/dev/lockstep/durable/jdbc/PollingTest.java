@@ -121,7 +121,7 @@ class PollingTest extends OnEachDatabase {
 
   @Test
   void a_process_listens_again_when_connections_become_available() throws InterruptedException {
-    if (database == Database.H2) {
+    if (database != Database.POSTGRESQL) {
       return;
     }
     Semaphore connections = new Semaphore(1);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * micromamba installs them into {@code target}. The server listens only on 127.0.0.1, and stops
  * when the tests end.
  *
- * <p>Without a server, the tests run on H2 alone, and {@link PostgresTest} fails. That test is
+ * <p>Without a server, the tests run on H2 and SQLite, and {@link PostgresTest} fails. That test is
  * skipped instead with {@code -Ddurable.postgres=none}, and on a machine without PostgreSQL unless
  * the environment variable {@code CI} is set.
  */
@@ -141,7 +141,8 @@ final class Postgres {
 
   private static Optional<Postgres> without(String why) {
     problem = why;
-    System.out.println("lockstep-durable is tested on H2 only, and not on PostgreSQL: " + why);
+    System.out.println(
+        "lockstep-durable is tested on H2 and SQLite only, and not on PostgreSQL: " + why);
     return Optional.empty();
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests queues, which limit the number of running executions across all processes. */
+@OnEachDatabase.On({Database.H2, Database.SQLITE, Database.POSTGRESQL})
 class QueuesTest extends OnEachDatabase {
 
   private final AtomicInteger running = new AtomicInteger();
@@ -68,7 +69,7 @@ class QueuesTest extends OnEachDatabase {
   /** The worker that runs the cancelled execution learns of that only much later. */
   @Test
   void a_slot_is_freed_when_another_process_cancels_its_execution() throws InterruptedException {
-    if (database == Database.H2) {
+    if (database != Database.POSTGRESQL) {
       return;
     }
     Duration never = Duration.ofHours(1);

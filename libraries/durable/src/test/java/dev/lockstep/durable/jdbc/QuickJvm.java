@@ -49,6 +49,7 @@ public final class QuickJvm {
         "-XX:+UseSerialGC",
         // Tests parse the output of these processes.
         "-Xlog:disable",
+        "--enable-native-access=ALL-UNNAMED",
         archive,
         "-cp",
         jars);

@@ -33,7 +33,12 @@ class SearchTest extends OnEachDatabase {
                 .concurrency(0));
     durable.run("one", "rare", "", LONG);
     String numbers =
-        database == Database.H2 ? "SYSTEM_RANGE(1, %d) t(n)" : "GENERATE_SERIES(1, %d) t(n)";
+        switch (database) {
+          case H2 -> "SYSTEM_RANGE(1, %d) t(n)";
+          case POSTGRESQL -> "GENERATE_SERIES(1, %d) t(n)";
+          case SQLITE ->
+              "(WITH t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t LIMIT %d) SELECT n FROM t)";
+        };
     fixture.execute(
         "INSERT INTO durable_execution (id, program, input, promise_state, deadline, settled_at,"
             + " task_state, version, since, lease_until, recorded, due_at) SELECT 'many-' || n,"
@@ -59,18 +64,23 @@ class SearchTest extends OnEachDatabase {
       try {
         BorrowedConnection borrowed =
             new BorrowedConnection(
-                explaining, DatabaseSetup.assumed(SqlDialect.of(connection)), 1, returned -> {});
+                explaining,
+                DatabaseSetup.assumed(SqlDialect.of(connection)),
+                1,
+                (returned, isIntact) -> {});
         new ExecutionQueries(new TableAccess(borrowed, null)).find(search);
       } catch (SQLException e) {
         // The proxy has captured the statement.
       }
       try (PreparedStatement explain =
-          connection.prepareStatement("EXPLAIN " + plan.removeFirst())) {
+          connection.prepareStatement(
+              (database == Database.SQLITE ? "EXPLAIN QUERY PLAN " : "EXPLAIN ")
+                  + plan.removeFirst())) {
         explain.setString(1, search.after());
         explain.setString(2, search.program() == null ? "PENDING" : search.program());
         try (ResultSet rows = explain.executeQuery()) {
           while (rows.next()) {
-            plan.add(rows.getString(1));
+            plan.add(rows.getString(rows.getMetaData().getColumnCount()));
           }
         }
       }

@@ -199,6 +199,9 @@ class TimeTest extends OnEachDatabase {
 
   @Test
   void a_lock_on_one_execution_does_not_make_other_leases_expire() throws Exception {
+    if (!database.hasRowLocks()) {
+      return;
+    }
     CountDownLatch goOn = new CountDownLatch(1);
     Durable durable = fixture.start(clock.of(waitingFor(goOn).lease(LEASE)));
     Handle<String> locked = durable.run("locked", "p", "locked", LONG);
@@ -220,6 +223,9 @@ class TimeTest extends OnEachDatabase {
   @Test
   void a_worker_that_has_lost_a_locked_execution_keeps_its_other_leases()
       throws InterruptedException {
+    if (!database.hasRowLocks()) {
+      return;
+    }
     CountDownLatch locked = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     Durable first =

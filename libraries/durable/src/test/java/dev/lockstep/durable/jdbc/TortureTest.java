@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import dev.lockstep.waiting.Waiting;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,8 +32,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs many executions while their processes are killed with SIGKILL, the server crashes and
- * restarts, and another client holds locks. The database is PostgreSQL, or H2 if PostgreSQL is not
- * available.
+ * restarts, and another client holds locks. The database is SQLite, or a server: PostgreSQL, or H2
+ * if PostgreSQL is not available.
  */
 @Isolated("it crashes the server of all tests")
 class TortureTest {
@@ -47,21 +48,35 @@ class TortureTest {
   @Test
   @Tag("ci")
   void some_executions_lose_nothing() throws Exception {
-    torture(60, 4, 1);
+    torture(/* onSqlite= */ false, 60, 4, 1);
   }
 
   @Test
   @Tag("long")
   void a_thousand_executions_lose_nothing_over_fifty_kills() throws Exception {
-    torture(1000, 50, 4);
+    torture(/* onSqlite= */ false, 1000, 50, 4);
   }
 
-  private void torture(int executions, int kills, int restarts) throws Exception {
+  @Test
+  @Tag("ci")
+  void some_executions_lose_nothing_on_sqlite() throws Exception {
+    torture(/* onSqlite= */ true, 40, 3, 1);
+  }
+
+  @Test
+  @Tag("long")
+  void a_thousand_executions_lose_nothing_on_sqlite() throws Exception {
+    torture(/* onSqlite= */ true, 1000, 50, 1);
+  }
+
+  private void torture(boolean onSqlite, int executions, int kills, int restarts) throws Exception {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
-    Server h2 = Postgres.server().isPresent() ? null : server();
+    Server h2 = onSqlite || Postgres.server().isPresent() ? null : server();
     String url =
-        h2 == null ? postgres() : "jdbc:h2:" + h2.getURL() + "/./torture;DB_CLOSE_DELAY=-1";
+        onSqlite
+            ? "jdbc:sqlite:" + directory.resolve("torture.db")
+            : h2 == null ? postgres() : "jdbc:h2:" + h2.getURL() + "/./torture;DB_CLOSE_DELAY=-1";
     DataSource pool = CrashWorker.pool(url);
     List<Process> processes = new ArrayList<>();
     try (Durable durable = starter(pool).recording().start();
@@ -97,7 +112,7 @@ class TortureTest {
         Waiting.injectDelay(Duration.ofMillis(random.nextInt(100)));
         processes.get(victim).destroyForcibly().waitFor();
         interrupted += heldBy(durable, name) > 0 ? 1 : 0;
-        if (h2 == null && kill % (kills / restarts) == 0) {
+        if (h2 == null && !onSqlite && kill % (kills / restarts) == 0) {
           Postgres.server().orElseThrow().crash();
         }
         processes.set(victim, worker(url));
@@ -190,7 +205,10 @@ class TortureTest {
     try (Connection connection = pool.getConnection();
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
-      statement.execute("SELECT id FROM durable_execution WHERE id = 't" + i + "' FOR UPDATE");
+      statement.execute(
+          SqlDialect.of(connection) == SqlDialect.SQLITE
+              ? "UPDATE durable_schema SET version = version"
+              : "SELECT id FROM durable_execution WHERE id = 't" + i + "' FOR UPDATE");
       Waiting.injectDelay(Duration.ofMillis(100));
       connection.rollback();
       connection.setAutoCommit(true);

@@ -20,6 +20,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
 /** Tests transactional steps that fail or take a long time. */
+@OnEachDatabase.On({Database.H2, Database.SQLITE, Database.POSTGRESQL})
 class TransactTest extends OnEachDatabase {
 
   private final AtomicInteger attempts = new AtomicInteger();
@@ -93,7 +94,7 @@ class TransactTest extends OnEachDatabase {
   }
 
   @Test
-  void a_statement_that_failed_undoes_all_on_postgresql_and_nothing_on_h2()
+  void a_statement_that_failed_undoes_all_on_postgresql_and_nothing_elsewhere()
       throws InterruptedException {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)", "INSERT INTO seen VALUES (1)");
     Handle<String> handle =
@@ -107,7 +108,7 @@ class TransactTest extends OnEachDatabase {
               }
             });
 
-    if (database == Database.H2) {
+    if (database != Database.POSTGRESQL) {
       assertThat(handle.get(TIMEOUT)).isEqualTo("known");
     } else {
       assertFailsOnce(handle, "Say ON CONFLICT DO NOTHING, or set a savepoint");
@@ -202,7 +203,7 @@ class TransactTest extends OnEachDatabase {
     assertForbidden(
         "setTransactionIsolation()",
         connection -> {
-          connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+          connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
           return "committed";
         });
   }
@@ -276,7 +277,11 @@ class TransactTest extends OnEachDatabase {
               String.class,
               connection -> {
                 Waiting.injectDelay(lease.plusMillis(50));
-                clock.move(lease.plusMillis(50));
+                if (database.hasRowLocks()) {
+                  clock.move(lease.plusMillis(50));
+                } else {
+                  clock.move(connection, lease.plusMillis(50));
+                }
                 return "";
               });
           return context.run(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the upgrade of databases that the first release wrote, with tables of version 1. */
+@OnEachDatabase.On({Database.H2, Database.POSTGRESQL})
 class UpgradeTest extends OnEachDatabase {
 
   @BeforeEach

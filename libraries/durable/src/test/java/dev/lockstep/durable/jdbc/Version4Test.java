@@ -10,6 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests data that the second release wrote with these programs, in tables of version 4. */
+@OnEachDatabase.On({Database.H2, Database.SQLITE, Database.POSTGRESQL})
 class Version4Test extends OnEachDatabase {
 
   private static final Duration CENTURY = Duration.ofDays(36_500);

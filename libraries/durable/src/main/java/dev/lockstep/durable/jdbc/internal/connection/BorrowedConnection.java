@@ -7,13 +7,14 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection that this library has borrowed from the user's pool. Regardless of the pool's
  * settings, the connection is in auto-commit mode until {@link #begin}, and every wait for a
- * response from the database has a timeout. Closing it restores the original settings.
+ * response from the database has a timeout. Closing it restores the original settings. A
+ * {@linkplain #joining joined} connection is an exception: the library leaves its settings and its
+ * transaction alone.
  *
  * <p>This class is not thread-safe, except that any thread may check whether the connection is
  * stuck, and abort it.
@@ -42,7 +43,7 @@ public final class BorrowedConnection implements AutoCloseable {
     private static final long serialVersionUID = 1L;
 
     CommitException(SQLException failure) {
-      super(failure.getMessage(), failure.getSQLState(), failure.getErrorCode(), failure);
+      super(failure.getMessage(), SqlDialect.stateOf(failure), failure.getErrorCode(), failure);
     }
   }
 
@@ -57,10 +58,22 @@ public final class BorrowedConnection implements AutoCloseable {
     RETURNED
   }
 
+  /** An operation on a borrowed connection. */
+  public interface Work<T> {
+    T apply(BorrowedConnection borrowed) throws SQLException;
+  }
+
+  /** The receiver of a connection that the library no longer needs. */
+  public interface Lender {
+    /** Takes a connection back. It is intact if it is open and has its original settings. */
+    void release(BorrowedConnection borrowed, boolean isIntact) throws SQLException;
+  }
+
   private final Connection connection;
   private final DatabaseSetup setup;
   private final int limitMillis;
-  private final Consumer<BorrowedConnection> returned;
+  private final Lender lender;
+  private final @Nullable SqliteSession sqlite;
 
   /** Prevents an abort after the pool may have given the connection to another user. */
   private final ReentrantLock abortLock = new ReentrantLock();
@@ -80,23 +93,45 @@ public final class BorrowedConnection implements AutoCloseable {
   private int isolation = UNCHANGED;
 
   private boolean isInTransaction;
+  private boolean isJoined;
+  private boolean isCommitted;
+  private TransactionKind kind = TransactionKind.STATEMENT;
   private @Nullable String h2Session;
 
   /**
    * Wraps a connection, without changing it yet.
    *
    * @param limitMillis how long the database may be silent
-   * @param returned called when this object is closed
+   * @param lender called when this object is closed
    */
   public BorrowedConnection(
-      Connection connection,
-      DatabaseSetup setup,
-      int limitMillis,
-      Consumer<BorrowedConnection> returned) {
+      Connection connection, DatabaseSetup setup, int limitMillis, Lender lender) {
     this.connection = connection;
     this.setup = setup;
     this.limitMillis = limitMillis;
-    this.returned = returned;
+    this.lender = lender;
+    this.sqlite = setup.dialect() == SqlDialect.SQLITE ? new SqliteSession(connection) : null;
+  }
+
+  /**
+   * Wraps the connection of a transaction that somebody else has begun, and will end.
+   *
+   * @param execution the execution that this transaction is already changing, or null
+   */
+  static BorrowedConnection joining(
+      Connection connection, DatabaseSetup setup, @Nullable String execution, Lender lender) {
+    BorrowedConnection joined = new BorrowedConnection(connection, setup, 0, lender);
+    joined.isJoined = true;
+    joined.execution = execution;
+    return joined;
+  }
+
+  public boolean isJoined() {
+    return isJoined;
+  }
+
+  public TransactionKind kind() {
+    return kind;
   }
 
   /**
@@ -144,10 +179,20 @@ public final class BorrowedConnection implements AutoCloseable {
     return wasManual;
   }
 
-  /** Begins a transaction with the given isolation level. */
-  public void begin(int level) throws SQLException {
-    isolation = setup.dialect().isolate(connection, level);
-    connection.setAutoCommit(false);
+  /** Begins a transaction, unless the kind needs none. */
+  public void begin(TransactionKind newKind) throws SQLException {
+    kind = newKind;
+    if (kind == TransactionKind.STATEMENT) {
+      return;
+    }
+    if (sqlite == null) {
+      isolation = setup.dialect().isolate(connection, kind);
+      connection.setAutoCommit(false);
+    } else if (kind == TransactionKind.READ) {
+      sqlite.beginRead();
+    } else {
+      sqlite.beginWrite();
+    }
     isInTransaction = true;
   }
 
@@ -164,6 +209,7 @@ public final class BorrowedConnection implements AutoCloseable {
     DeferredInterrupt interrupt = DeferredInterrupt.beginIf(setup.h2Durability() != null);
     try (interrupt) {
       commitAndWrite();
+      isCommitted = true;
     }
   }
 
@@ -176,7 +222,11 @@ public final class BorrowedConnection implements AutoCloseable {
           // session.
           SqlDialect.execute(connection, "COMMIT");
         }
-        connection.commit();
+        if (sqlite == null) {
+          connection.commit();
+        } else {
+          sqlite.commit();
+        }
       } catch (SQLException e) {
         throw new CommitException(e);
       }
@@ -185,6 +235,22 @@ public final class BorrowedConnection implements AutoCloseable {
     H2Durability h2 = setup.h2Durability();
     if (h2 != null) {
       h2.write(connection, h2Session);
+    }
+  }
+
+  /**
+   * Returns whether H2 has closed its file, as it does after a failed write. H2's {@code isValid}
+   * does not notice that.
+   */
+  public boolean hasLostH2File() {
+    if (isCommitted || setup.h2Durability() == null) {
+      return false;
+    }
+    try {
+      SqlDialect.execute(connection, "SELECT 1");
+      return false;
+    } catch (SQLException e) {
+      return SqlDialect.isH2Closed(e);
     }
   }
 
@@ -198,7 +264,9 @@ public final class BorrowedConnection implements AutoCloseable {
 
   /** Records the id of the execution that this connection is changing. */
   public void setExecution(String id) {
-    execution = id;
+    if (!isJoined) {
+      execution = id;
+    }
   }
 
   /** Returns the id of the execution that this connection is changing, or null if there is none. */
@@ -238,7 +306,7 @@ public final class BorrowedConnection implements AutoCloseable {
     setTimeout(timeoutMillis);
     phase = Phase.ACTING;
     try {
-      return action.call();
+      return sqlite == null ? action.call() : callInSameTransaction(action);
     } catch (Exception e) {
       throw wasRolledBack ? SqlDialect.idleTimeoutException(e) : e;
     } finally {
@@ -251,6 +319,24 @@ public final class BorrowedConnection implements AutoCloseable {
         // informative.
       }
     }
+  }
+
+  /**
+   * Fails an action that has caught an error with which SQLite rolled back the whole transaction.
+   */
+  private <T> T callInSameTransaction(Callable<T> action) throws Exception {
+    SqlDialect.execute(connection, "SAVEPOINT lockstep_action");
+    T result = action.call();
+    try {
+      SqlDialect.execute(connection, "RELEASE lockstep_action");
+    } catch (SQLException e) {
+      throw new SQLException(
+          "the step's transaction ended during the action. Do not send COMMIT or ROLLBACK, and do"
+              + " not catch errors after which SQLite rolls back, such as a full disk",
+          "2D000",
+          e);
+    }
+    return result;
   }
 
   private void setTimeout(int millis) throws SQLException {
@@ -326,7 +412,9 @@ public final class BorrowedConnection implements AutoCloseable {
    * aborted.
    */
   public SQLException translate(SQLException failure) {
-    return wasRolledBack ? SqlDialect.idleTimeoutException(failure) : failure;
+    return wasRolledBack
+        ? SqlDialect.idleTimeoutException(failure)
+        : SqlDialect.passingCauseOr(failure);
   }
 
   /**
@@ -335,21 +423,23 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   @Override
   public void close() throws SQLException {
-    try (connection) {
-      try {
-        if (!connection.isClosed()) {
-          restore();
-        }
-      } finally {
-        enter(Phase.RETURNED);
-        returned.accept(this);
+    boolean isIntact = false;
+    try {
+      if (!isJoined && !connection.isClosed()) {
+        restore();
+        isIntact = true;
       }
+    } finally {
+      enter(Phase.RETURNED);
+      lender.release(this, isIntact);
     }
   }
 
   private void restore() throws SQLException {
     markStatementStart(0);
-    if (isInTransaction) {
+    if (sqlite != null) {
+      sqlite.restore();
+    } else if (isInTransaction) {
       if (setup.isProxied()) {
         SqlDialect.execute(connection, "ROLLBACK");
       }

@@ -2,12 +2,15 @@ package dev.lockstep.durable.jdbc.internal.connection;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Borrows connections from the user's data source, and tracks those that are in use. This class is
  * thread-safe.
  */
-public final class ConnectionSource {
+public final class ConnectionSource implements AutoCloseable {
 
   /**
    * The minimum network timeout. A transaction may wait 3 seconds for a lock, and the database
@@ -23,10 +26,28 @@ public final class ConnectionSource {
    */
   private static final int MIN_NETWORK_TIMEOUT_MILLIS = 4000;
 
+  private static final int MAX_IDLE_CONNECTIONS = 8;
+
+  /**
+   * A transactional step whose action is running, and which holds the write lock of an SQLite file.
+   */
+  private record RunningStep(String file, BorrowedConnection borrowed) {}
+
+  private static final ThreadLocal<RunningStep> RUNNING_STEP = new ThreadLocal<>();
+
   private final DataSource database;
+  private final CallerTransactions callers;
   private final int limitMillis;
   private final Set<BorrowedConnection> borrowedConnections = ConcurrentHashMap.newKeySet();
   private volatile @Nullable DatabaseSetup setup;
+  private volatile @Nullable String sqliteFile;
+  private volatile boolean isClosed;
+
+  /**
+   * Connections to SQLite that come from no pool. Closing the last one would copy the whole log
+   * into the file.
+   */
+  private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
 
   /**
    * Creates a source of connections.
@@ -36,6 +57,7 @@ public final class ConnectionSource {
    */
   public ConnectionSource(DataSource database, Duration lease) {
     this.database = database;
+    this.callers = new CallerTransactions(database);
     this.limitMillis =
         Math.clamp(lease.toMillis() / 2, MIN_NETWORK_TIMEOUT_MILLIS, Integer.MAX_VALUE);
   }
@@ -45,6 +67,11 @@ public final class ConnectionSource {
     DatabaseSetup found;
     try (BorrowedConnection borrowed = borrow()) {
       found = DatabaseSetup.of(borrowed.connection());
+      if (found.dialect() == SqlDialect.SQLITE) {
+        sqliteFile =
+            SqlDialect.queryString(
+                borrowed.connection(), "SELECT file FROM pragma_database_list WHERE name = 'main'");
+      }
     }
     setup = found;
     if (found.dialect() == SqlDialect.POSTGRESQL) {
@@ -68,15 +95,12 @@ public final class ConnectionSource {
     return Objects.requireNonNull(setup);
   }
 
-  /** Borrows a connection, which the caller must close. */
+  /**
+   * Borrows a connection that is in no transaction of the application. The caller must close it.
+   */
   public BorrowedConnection borrow() throws SQLException {
-    Connection connection;
-    try {
-      connection = database.getConnection();
-    } catch (RuntimeException e) {
-      // A closed pool may throw this, for example.
-      throw new SQLException("the data source gives no connection: " + e, e);
-    }
+    Connection kept = idle.poll();
+    Connection connection = kept == null ? callers.freeConnection() : kept;
     AutoCloseable taken = connection;
     try {
       DatabaseSetup known = setup;
@@ -85,7 +109,7 @@ public final class ConnectionSource {
               connection,
               known == null ? DatabaseSetup.assumed(SqlDialect.of(connection)) : known,
               limitMillis,
-              borrowedConnections::remove);
+              this::release);
       taken = borrowed;
       borrowedConnections.add(borrowed);
       borrowed.prepare();
@@ -97,6 +121,125 @@ public final class ConnectionSource {
         e.addSuppressed(broken);
       }
       throw e;
+    }
+  }
+
+  private void release(BorrowedConnection borrowed, boolean isIntact) throws SQLException {
+    borrowedConnections.remove(borrowed);
+    Connection connection = borrowed.connection();
+    if (isIntact
+        && connection.getClass().getName().startsWith("org.sqlite.jdbc4.")
+        && idle.size() < MAX_IDLE_CONNECTIONS) {
+      idle.push(connection);
+      if (isClosed) {
+        close();
+      }
+    } else {
+      try (connection) {
+        if (borrowed.hasLostH2File()) {
+          discard(connection);
+        }
+      }
+    }
+  }
+
+  /**
+   * Makes the pool give up a connection that H2 still calls valid. A new connection opens the file
+   * again.
+   */
+  private void discard(Connection connection) throws SQLException {
+    // All connections are replaced at once, because a statement on an old one makes H2 forget that
+    // it has reopened the file.
+    HikariPool hikari = HikariPool.of(database);
+    if (hikari != null) {
+      hikari.replaceConnections();
+    } else {
+      CallerTransactions.driverConnection(connection).close();
+    }
+  }
+
+  /**
+   * Joins the open transaction of the current thread, or returns null if it has none. The caller
+   * must close the result.
+   */
+  public @Nullable BorrowedConnection join() throws SQLException {
+    if (sqliteFile != null) {
+      // SQLite has one writer. These transactions are joined even though the data source does not
+      // share
+      // them, because a second connection would wait for its own thread.
+      RunningStep step = RUNNING_STEP.get();
+      boolean isInStep = step != null && step.file().equals(sqliteFile);
+      Connection held = isInStep ? step.borrowed().connection() : callers.springConnection();
+      if (held != null) {
+        return BorrowedConnection.joining(
+            held,
+            setup(),
+            isInStep ? step.borrowed().execution() : null,
+            (borrowed, isIntact) -> {});
+      }
+    }
+    Connection shared = callers.sharedConnection();
+    return shared == null
+        ? null
+        : BorrowedConnection.joining(shared, setup(), null, (borrowed, isIntact) -> shared.close());
+  }
+
+  /**
+   * Runs {@code work} in a joined transaction. If it throws, its changes are undone, and the
+   * transaction can continue.
+   */
+  public <T> T runJoined(
+      BorrowedConnection joined, TransactionKind kind, BorrowedConnection.Work<T> work)
+      throws SQLException {
+    Connection connection = joined.connection();
+    if (kind == TransactionKind.WRITE) {
+      callers.beforeChange(connection);
+      if (sqliteFile != null) {
+        new SqliteSession(connection).lockForWriting();
+      }
+    }
+    Savepoint before = connection.setSavepoint();
+    try {
+      T result = work.apply(joined);
+      connection.releaseSavepoint(before);
+      return result;
+    } catch (SQLException | RuntimeException | Error e) {
+      try {
+        connection.rollback(before);
+        connection.releaseSavepoint(before);
+      } catch (SQLException broken) {
+        e.addSuppressed(broken);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Runs a transactional step on SQLite, so that the library's calls from its action join its
+   * transaction.
+   */
+  <T> T runStep(BorrowedConnection borrowed, BorrowedConnection.Work<T> work) throws SQLException {
+    RUNNING_STEP.set(new RunningStep(Objects.requireNonNull(sqliteFile), borrowed));
+    try {
+      return work.apply(borrowed);
+    } finally {
+      RUNNING_STEP.remove();
+    }
+  }
+
+  /**
+   * Closes the idle connections. Connections can still be borrowed afterwards, but are no longer
+   * kept.
+   */
+  @Override
+  public void close() {
+    isClosed = true;
+    for (Connection connection = idle.poll(); connection != null; connection = idle.poll()) {
+      try {
+        connection.close();
+      } catch (SQLException e) {
+        // The connection has no transaction, so nothing is lost.
+      }
     }
   }
 

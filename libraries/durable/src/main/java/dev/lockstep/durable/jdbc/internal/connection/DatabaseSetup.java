@@ -40,12 +40,14 @@ public record DatabaseSetup(
    * Examines a database, and corrects its settings where necessary.
    *
    * @param connection a connection in auto-commit mode
-   * @throws WriteDelayException if a crash of this process would lose committed data
+   * @throws UnsuitableException if the library cannot keep executions safely in this database
    */
   static DatabaseSetup of(Connection connection) throws SQLException {
-    return SqlDialect.of(connection) == SqlDialect.POSTGRESQL
-        ? ofPostgres(connection)
-        : H2Setup.examine(connection);
+    return switch (SqlDialect.of(connection)) {
+      case POSTGRESQL -> ofPostgres(connection);
+      case SQLITE -> SqliteSession.examine(connection);
+      case H2, OLD_H2 -> H2Setup.examine(connection);
+    };
   }
 
   /** Returns a copy for a database that has turned out to be behind a proxy. */
@@ -91,11 +93,11 @@ public record DatabaseSetup(
     }
   }
 
-  /** Thrown if an embedded H2 database delays its writes, and the user may not change that. */
-  public static final class WriteDelayException extends RuntimeException {
+  /** Thrown if the database is not supported, or has an unsafe setting that cannot be changed. */
+  public static final class UnsuitableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    WriteDelayException(String message) {
+    UnsuitableException(String message) {
       super(message);
     }
   }

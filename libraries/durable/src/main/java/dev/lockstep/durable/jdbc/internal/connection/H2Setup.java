@@ -2,7 +2,7 @@ package dev.lockstep.durable.jdbc.internal.connection;
 
 import static dev.lockstep.durable.jdbc.internal.connection.SqlDialect.queryString;
 
-import dev.lockstep.durable.jdbc.internal.connection.DatabaseSetup.WriteDelayException;
+import dev.lockstep.durable.jdbc.internal.connection.DatabaseSetup.UnsuitableException;
 import dev.lockstep.durable.jdbc.internal.h2.H2File;
 import dev.lockstep.durable.jdbc.internal.h2.ProtectionAlias;
 import dev.lockstep.durable.jdbc.internal.h2.ReconnectDetector;
@@ -70,13 +70,18 @@ final class H2Setup {
     }
     String file = queryString(connection, "SELECT DATABASE_PATH()");
     boolean survives = file == null || isRemote || UNINTERRUPTIBLE.matcher(file).find();
-    if (!survives) {
+    if (file != null && !UNINTERRUPTIBLE.matcher(file).find()) {
       warnings.add(
-          "an interrupt would close the H2 file "
+          "the H2 file "
               + file
-              + ", so steps are not interrupted when their time is over, their execution is"
-              + " canceled or this process closes. That also holds for jdbc:h2:async:. Give"
-              + " what steps wait for a timeout of its own, or use a server (jdbc:h2:tcp:)");
+              + " may not survive a power cut: it can lose its last commits, or become unreadable."
+              + " To move to SQLite, stop all processes and call DurableDatabases.copy(h2,"
+              + " Durable.sqlite(file))"
+              + (survives
+                  ? ""
+                  : ". An interrupt would close the H2 file, so steps are not interrupted when"
+                        + " their time is over, their execution is canceled or this process"
+                        + " closes"));
     }
     H2Durability durability = null;
     if (file != null && !connection.isReadOnly()) {
@@ -148,7 +153,7 @@ final class H2Setup {
               + " ms late, so a crash would lose executions, and this user may not set WRITE_DELAY."
               + " Connect as an admin, or have one keep the database open with WRITE_DELAY=0";
       if (!isRemote) {
-        throw new WriteDelayException(problem);
+        throw new UnsuitableException(problem);
       }
       warnings.add(problem);
     }

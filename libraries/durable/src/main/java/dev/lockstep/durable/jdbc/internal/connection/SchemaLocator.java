@@ -5,7 +5,6 @@ import static dev.lockstep.durable.jdbc.internal.connection.SqlDialect.queryStri
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -50,25 +49,13 @@ public final class SchemaLocator {
    */
   private record PoolSettings(@Nullable String schema, String initSql) {
 
-    static PoolSettings of(DataSource pool) {
-      ClassLoader context = Thread.currentThread().getContextClassLoader();
-      for (ClassLoader loader : Arrays.asList(pool.getClass().getClassLoader(), context)) {
-        try {
-          Class<?> type = Class.forName("com.zaxxer.hikari.HikariDataSource", false, loader);
-          Object hikari = type.isInstance(pool) ? pool : pool.unwrap(type);
-          if (hikari instanceof Connection stray) {
-            // A minimal proxy may return a connection from every method.
-            stray.close();
-            break;
-          }
-          return new PoolSettings(
-              (String) type.getMethod("getSchema").invoke(hikari),
-              Objects.toString(type.getMethod("getConnectionInitSql").invoke(hikari), ""));
-        } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-          // The next class loader may have the class.
-        }
-      }
-      return new PoolSettings(null, "");
+    static PoolSettings of(DataSource pool) throws SQLException {
+      HikariPool hikari = HikariPool.of(pool);
+      return hikari == null
+          ? new PoolSettings(null, "")
+          : new PoolSettings(
+              hikari.setting("getSchema"),
+              Objects.toString(hikari.setting("getConnectionInitSql"), ""));
     }
   }
 
@@ -93,7 +80,7 @@ public final class SchemaLocator {
       try (BorrowedConnection borrowed = connections.borrow()) {
         Connection connection = borrowed.connection();
         // All settings from here on are rolled back.
-        borrowed.begin(Connection.TRANSACTION_READ_COMMITTED);
+        borrowed.begin(TransactionKind.WRITE);
         if (hasOwnPath(connection) || setUp(connection, poolSettings) || attempt == MAX_ATTEMPTS) {
           String own = current(connection);
           return own == null ? null : chooseSchema(connection, own, warnings);

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The differences between H2 and PostgreSQL in SQL and in error codes. */
+/** The differences between the supported databases in SQL and in error codes. */
 public enum SqlDialect {
   /**
    * H2. Its current time is constant within a transaction, and its lock timeout comes from the URL.
@@ -22,12 +22,17 @@ public enum SqlDialect {
   OLD_H2(H2.now, "", ""),
 
   /**
+   * SQLite. A modifying transaction holds the write lock of the whole file, so it locks no rows.
+   */
+  SQLITE("CAST(ROUND(UNIXEPOCH('subsec') * 1000) AS INTEGER)", "", ""),
+
+  /**
    * PostgreSQL. The session of a process that stalls within a transaction is ended after a timeout,
    * so that other processes can change the execution.
    */
   POSTGRESQL(
       "CAST(FLOOR(EXTRACT(EPOCH FROM CLOCK_TIMESTAMP()) * 1000) AS BIGINT)",
-      "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = 3000;"
+      "SET LOCAL lock_timeout = 3000;"
           + " SET LOCAL idle_in_transaction_session_timeout = "
           + SqlDialect.IDLE_TIMEOUT_MILLIS
           + "; ",
@@ -35,6 +40,8 @@ public enum SqlDialect {
 
   /** The time after which PostgreSQL ends an idle transaction of this library. */
   public static final int IDLE_TIMEOUT_MILLIS = 5000;
+
+  static final String LOCK_TIMEOUT = "55P03";
 
   /** The SQL states of H2 and PostgreSQL for a missing table. */
   private static final Set<String> NO_TABLE = Set.of("42S02", "42S03", "42S04", "42P01");
@@ -48,7 +55,8 @@ public enum SqlDialect {
    * (90131). The states of class 40 have the same meaning, except for 40003, which means that the
    * outcome is unknown.
    */
-  private static final Set<String> ROLLED_BACK = Set.of("55P03", "HYT00", IDLE_TIMEOUT, "90131");
+  private static final Set<String> ROLLED_BACK =
+      Set.of(LOCK_TIMEOUT, "HYT00", IDLE_TIMEOUT, "90131");
 
   /**
    * PostgreSQL's SQL state for every statement that follows a failed one in the same transaction.
@@ -59,6 +67,13 @@ public enum SqlDialect {
   static final String OUTCOME_UNKNOWN = "40003";
 
   private static final String READ_ONLY = "25006";
+
+  /**
+   * The SQL states for a lack of disk space, memory or connections, and for errors of the operating
+   * system.
+   */
+  private static final Set<String> SHORTAGES =
+      Set.of("53000", "53100", "53200", "53300", "58000", "58030");
 
   /** PostgreSQL's SQL states for a prepared statement that is missing or already exists. */
   private static final Set<String> PREPARED_STATEMENT_ERRORS = Set.of("26000", "42P05");
@@ -89,7 +104,45 @@ public enum SqlDialect {
   /** Returns the dialect of a connection's database, without regard to its version. */
   public static SqlDialect of(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
-    return product.toLowerCase(Locale.ROOT).contains("postgres") ? POSTGRESQL : H2;
+    if (product.toLowerCase(Locale.ROOT).contains("postgres")) {
+      return POSTGRESQL;
+    }
+    return switch (product) {
+      case "H2" -> H2;
+      case "SQLite" -> SQLITE;
+      default ->
+          throw new DatabaseSetup.UnsuitableException(
+              "durable executions do not support the database "
+                  + product
+                  + "; use SQLite, PostgreSQL or H2");
+    };
+  }
+
+  /**
+   * Returns the SQL state of an exception. For an error of SQLite, this is PostgreSQL's equivalent.
+   */
+  public static @Nullable String stateOf(SQLException e) {
+    return e.getSQLState() == null ? SqliteSession.stateOf(e) : e.getSQLState();
+  }
+
+  /** Returns the clause that limits the number of rows of a query. */
+  public String limit(int rows) {
+    return this == SQLITE ? " LIMIT " + rows : " FETCH FIRST " + rows + " ROWS ONLY";
+  }
+
+  /** Returns the name of the function that gives the smallest of its arguments. */
+  public String least() {
+    return this == SQLITE ? "MIN" : "LEAST";
+  }
+
+  /** Returns the clause that makes a query lock its rows. */
+  public String lockClause() {
+    return this == SQLITE ? "" : " FOR UPDATE";
+  }
+
+  /** Adapts a statement of {@code schema.sql} to this database. */
+  public String adaptDefinition(String sql) {
+    return this == SQLITE ? sql.replace("BIGINT GENERATED ALWAYS AS IDENTITY", "INTEGER") : sql;
   }
 
   /** Returns an SQL expression for the database's current time, in milliseconds since 1970. */
@@ -116,14 +169,11 @@ public enum SqlDialect {
         : "";
   }
 
-  /** Returns {@code sql}, preceded by the statements that set up a modifying transaction. */
-  public String withChangeSettings(String sql) {
-    return beforeLock + sql;
-  }
-
-  /** Returns the statements that set up a modifying transaction. */
-  public List<String> beforeChange() {
-    return this == POSTGRESQL ? List.of(beforeLock) : List.of();
+  /** Returns the statements that set up a modifying transaction, each followed by a semicolon. */
+  public String changeSettings(TransactionKind kind) {
+    return this == POSTGRESQL && kind != TransactionKind.STEP
+        ? "SET TRANSACTION ISOLATION LEVEL READ COMMITTED; " + beforeLock
+        : beforeLock;
   }
 
   /**
@@ -132,20 +182,20 @@ public enum SqlDialect {
    */
   public List<String> beforeUpgrade() {
     return this == POSTGRESQL
-        ? List.of(beforeLock, "SET LOCAL lock_timeout TO DEFAULT")
+        ? List.of(changeSettings(TransactionKind.WRITE), "SET LOCAL lock_timeout TO DEFAULT")
         : List.of();
   }
 
   /** Returns the option that makes a locking query skip locked rows, if the database has one. */
   public String skipLockedOption() {
-    return this == OLD_H2 ? "" : " SKIP LOCKED";
+    return this == OLD_H2 || this == SQLITE ? "" : " SKIP LOCKED";
   }
 
   /** Returns the clause that makes a query lock its rows for an update that keeps their keys. */
   public String nonKeyLockClause() {
     // Inserting a step locks the key of its execution. In PostgreSQL, that lock does not conflict
     // with this one.
-    return this == POSTGRESQL ? " FOR NO KEY UPDATE" : " FOR UPDATE";
+    return this == POSTGRESQL ? " FOR NO KEY UPDATE" : lockClause();
   }
 
   /**
@@ -161,11 +211,17 @@ public enum SqlDialect {
    *
    * @return the previous level, for {@link #restore}
    */
-  int isolate(Connection connection, int isolation) throws SQLException {
+  int isolate(Connection connection, TransactionKind kind) throws SQLException {
     if (this == POSTGRESQL) {
       return 0;
     }
     int previous = connection.getTransactionIsolation();
+    int isolation =
+        switch (kind) {
+          case READ -> Connection.TRANSACTION_REPEATABLE_READ;
+          case WRITE -> Connection.TRANSACTION_READ_COMMITTED;
+          case STATEMENT, STEP -> previous;
+        };
     if (previous != isolation) {
       connection.setTransactionIsolation(isolation);
     }
@@ -194,23 +250,55 @@ public enum SqlDialect {
     return statement.getResultSet();
   }
 
+  /** Returns whether H2 reports that it has closed the database of a connection. */
+  static boolean isH2Closed(SQLException e) {
+    return "90098".equals(e.getSQLState()) || "90121".equals(e.getSQLState());
+  }
+
   /** Returns whether the exception reports a missing table. */
   public static boolean isNoTable(SQLException e) {
-    return e.getSQLState() != null && NO_TABLE.contains(e.getSQLState());
+    return NO_TABLE.contains(String.valueOf(stateOf(e)));
   }
 
   /** Returns whether the database has rolled back a transaction that can be retried unchanged. */
   public static boolean isRolledBack(SQLException e) {
-    String state = e.getSQLState();
+    String state = stateOf(e);
     return state != null
         && (ROLLED_BACK.contains(state)
             || (state.startsWith("40") && !state.equals(OUTCOME_UNKNOWN))
             || isCausedByProxy(e));
   }
 
+  /**
+   * Returns whether a transaction was rolled back because of a serialization failure or a deadlock.
+   */
+  public static boolean isConflict(SQLException e) {
+    return "40001".equals(stateOf(e)) || "40P01".equals(stateOf(e));
+  }
+
+  /** Returns whether a statement of a step's action has failed for a reason that will pass. */
+  public static boolean isPassing(SQLException e) {
+    // A step holds SQLite's write lock, so only a second connection of the action can find it
+    // taken.
+    return (isRolledBack(e) && !SqliteSession.isBusy(e))
+        || SHORTAGES.contains(String.valueOf(stateOf(e)));
+  }
+
+  /**
+   * Returns the passing failure that has aborted a transaction although an action caught it, or
+   * else {@code e}.
+   */
+  public static SQLException passingCauseOr(SQLException e) {
+    return ABORTED.equals(stateOf(e))
+            && e.getCause() instanceof SQLException first
+            && isPassing(first)
+        ? first
+        : e;
+  }
+
   /** Returns whether the exception reports a lock timeout or a socket timeout. */
   public static boolean mayBeBlocked(SQLException e) {
-    return "55P03".equals(e.getSQLState()) || e.getCause() instanceof SocketTimeoutException;
+    return LOCK_TIMEOUT.equals(stateOf(e)) || e.getCause() instanceof SocketTimeoutException;
   }
 
   /**
@@ -218,7 +306,7 @@ public enum SqlDialect {
    * happens behind a proxy.
    */
   public static boolean isCausedByProxy(SQLException e) {
-    return PREPARED_STATEMENT_ERRORS.contains(String.valueOf(e.getSQLState()))
+    return PREPARED_STATEMENT_ERRORS.contains(String.valueOf(stateOf(e)))
         && String.valueOf(e.getMessage()).contains("S_");
   }
 
@@ -227,7 +315,7 @@ public enum SqlDialect {
    * transaction is unknown in that case.
    */
   private static boolean isConnectionFailure(SQLException e) {
-    String state = e.getSQLState();
+    String state = stateOf(e);
     return state == null
         || state.equals(OUTCOME_UNKNOWN)
         || state.startsWith("08")
@@ -250,7 +338,7 @@ public enum SqlDialect {
    * attempt may have reached a server that is out of resources, or a read-only replica.
    */
   public static boolean isTransient(SQLException e) {
-    String state = e.getSQLState();
+    String state = stateOf(e);
     return isConnectionFailure(e)
         || (isRolledBack(e) && !isIdleTimeout(e))
         || (state != null
@@ -262,7 +350,7 @@ public enum SqlDialect {
    * nothing. Any other failure comes from the library's own statements.
    */
   public static boolean isCausedByAction(SQLException e) {
-    String state = String.valueOf(e.getSQLState());
+    String state = String.valueOf(stateOf(e));
     return state.equals(ABORTED)
         || isIdleTimeout(e)
         || (e instanceof BorrowedConnection.CommitException
@@ -296,13 +384,13 @@ public enum SqlDialect {
 
   /** Returns whether PostgreSQL has ended a transaction that was idle for too long. */
   public static boolean isIdleTimeout(SQLException e) {
-    return IDLE_TIMEOUT.equals(e.getSQLState());
+    return IDLE_TIMEOUT.equals(stateOf(e));
   }
 
   /** Adds advice to an exception whose message does not tell the user what to do. */
   public static SQLException withAdvice(SQLException e) {
     String advice =
-        switch (String.valueOf(e.getSQLState())) {
+        switch (String.valueOf(stateOf(e))) {
           case ABORTED ->
               "a statement had failed before, and PostgreSQL undoes the whole transaction then,"
                   + " even if somebody catches the exception. Say ON CONFLICT DO NOTHING, or set a"
@@ -310,16 +398,19 @@ public enum SqlDialect {
           case IDLE_TIMEOUT ->
               "PostgreSQL ended the transaction again and again, since it stood still for more than"
                   + " 5 seconds. Do what takes long in a step of its own, with run";
+          case LOCK_TIMEOUT ->
+              "SQLite has only one writer, so the action must write through the connection that it"
+                  + " is given";
           default -> "";
         };
     return advice.isEmpty()
         ? e
-        : new SQLException(advice + " (" + e.getMessage() + ")", e.getSQLState(), e);
+        : new SQLException(advice + " (" + e.getMessage() + ")", stateOf(e), e);
   }
 
   /** Returns whether the exception reports a duplicate key. */
   public static boolean isDuplicate(SQLException e) {
-    return DUPLICATE.equals(e.getSQLState());
+    return DUPLICATE.equals(stateOf(e));
   }
 
   /**
@@ -327,7 +418,7 @@ public enum SqlDialect {
    * class 54 for values that exceed PostgreSQL's limits.
    */
   public static boolean isValueRejected(SQLException e) {
-    String state = e.getSQLState();
+    String state = stateOf(e);
     return state != null && (state.startsWith("22") || state.startsWith("54"));
   }
 

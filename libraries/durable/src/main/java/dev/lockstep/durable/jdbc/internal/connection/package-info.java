@@ -1,6 +1,6 @@
 /**
  * Borrows connections from the data source, limits their waits, and handles the differences between
- * PostgreSQL and H2.
+ * the databases.
  */
 @NullMarked
 package dev.lockstep.durable.jdbc.internal.connection;

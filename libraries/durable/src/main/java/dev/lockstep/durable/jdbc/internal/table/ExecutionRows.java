@@ -64,19 +64,20 @@ public record ExecutionRows(TableAccess tables) {
    * @param hasInput whether to load the input. If false, the input is empty
    */
   public Head lock(String id, boolean waits, boolean hasInput) throws SQLException {
-    String lock = " FOR UPDATE" + (waits ? "" : tables.dialect().skipLockedOption());
+    String lock =
+        tables.dialect().lockClause() + (waits ? "" : tables.dialect().skipLockedOption());
     tables.borrowed().setExecution(id);
     String columns =
         (hasInput ? COLUMNS : COLUMNS_WITHOUT_INPUT)
             + ", "
             + tables.now()
-            + tables.dialect().synchronousCommitColumn();
+            + tables.synchronousCommitColumn();
     // The idle timeout does not apply while the server is writing a long response.
     String limit =
-        tables.borrowed().setup().limitsWrites()
+        tables.borrowed().setup().limitsWrites() && !tables.borrowed().isJoined()
             ? "SET LOCAL tcp_user_timeout = " + SqlDialect.IDLE_TIMEOUT_MILLIS + "; "
             : "";
-    return head(id, tables.dialect().withChangeSettings(limit + "SELECT " + columns + FROM + lock));
+    return head(id, tables.changeSettings() + limit + "SELECT " + columns + FROM + lock);
   }
 
   /**
@@ -91,7 +92,8 @@ public record ExecutionRows(TableAccess tables) {
             + ", "
             + tables.now()
             + FROM
-            + " AND started_at = ? FOR UPDATE";
+            + " AND started_at = ?"
+            + tables.dialect().lockClause();
     return head(id, sql, id, startedAt);
   }
 
@@ -288,7 +290,9 @@ public record ExecutionRows(TableAccess tables) {
       tables.update(
           "UPDATE durable_execution SET lease_until = "
               + until
-              + ", due_at = LEAST(deadline, "
+              + ", due_at = "
+              + tables.dialect().least()
+              + "(deadline, "
               + until
               + ") WHERE id IN ("
               + TableAccess.placeholders(held.size())
@@ -310,9 +314,9 @@ public record ExecutionRows(TableAccess tables) {
             "SELECT id FROM durable_execution WHERE task_state = 'FULFILLED' AND waits_in = ''"
                 + " AND due_at <= "
                 + tables.nowOfStatement()
-                + " - ? ORDER BY due_at FETCH FIRST "
-                + limit
-                + " ROWS ONLY FOR UPDATE",
+                + " - ? ORDER BY due_at"
+                + tables.dialect().limit(limit)
+                + tables.dialect().lockClause(),
             millis);
     if (!ids.isEmpty()) {
       for (String table : List.of("durable_step", "durable_event", "durable_early")) {

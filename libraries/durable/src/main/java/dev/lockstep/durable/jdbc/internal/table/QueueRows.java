@@ -22,7 +22,8 @@ public record QueueRows(TableAccess tables) {
   /** Locks a queue, so that no other transaction can give one of its executions to a worker. */
   public void lockQueue(String name) throws SQLException {
     List<String> unused =
-        tables.queryStrings("SELECT name FROM durable_queue WHERE name = ? FOR UPDATE", name);
+        tables.queryStrings(
+            "SELECT name FROM durable_queue WHERE name = ?" + tables.dialect().lockClause(), name);
   }
 
   /** Returns the number of running executions of a queue. */

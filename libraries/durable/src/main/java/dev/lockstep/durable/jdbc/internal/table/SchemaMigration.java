@@ -27,7 +27,8 @@ public record SchemaMigration(TableAccess tables) {
     if (schema != null) {
       tables.execute(List.of("SET LOCAL search_path = " + schema));
     }
-    List<String> statements = statements("schema.sql");
+    List<String> statements =
+        statements("schema.sql").stream().map(tables.dialect()::adaptDefinition).toList();
     tables.execute(statements.subList(0, 1));
     int version = version();
     if (version > SCHEMA_VERSION) {

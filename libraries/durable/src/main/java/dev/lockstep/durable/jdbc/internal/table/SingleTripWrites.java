@@ -3,16 +3,20 @@ package dev.lockstep.durable.jdbc.internal.table;
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.Value;
 import dev.lockstep.durable.execution.Execution;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Performs the most frequent writes in one round trip each. In a single SQL statement, PostgreSQL
  * reads its clock, checks that the durable execution has not changed since the worker last saw it,
- * and performs the write. If the check fails, nothing is written.
+ * and performs the write. If the check fails, nothing is written. SQLite has no round trips, and
+ * does the same in several statements under its write lock.
  */
 public record SingleTripWrites(TableAccess tables) {
 
@@ -74,6 +78,9 @@ public record SingleTripWrites(TableAccess tables) {
   public OptionalLong appendNow(
       StoredExecution known, long after, int i, StepName name, PromiseState state, Value value)
       throws SQLException {
+    if (tables.dialect() == SqlDialect.SQLITE) {
+      return appendUnderLock(known, after, i, name, state, value);
+    }
     return executeReturningTime(
         "INSERT INTO durable_step (execution, "
             + StepRows.COLUMNS
@@ -103,6 +110,20 @@ public record SingleTripWrites(TableAccess tables) {
   public OptionalLong finishNow(
       StoredExecution known, long after, int i, PromiseState state, Value value)
       throws SQLException {
+    if (tables.dialect() == SqlDialect.SQLITE) {
+      OptionalLong time = appendUnderLock(known, after, i, StepName.RETURN, state, value);
+      if (time.isPresent()) {
+        tables.update(
+            "UPDATE durable_execution SET promise_state = ?1, promise_value = ?2, settled_at = ?3,"
+                + " task_state = 'FULFILLED', since = ?3, lease_until = 0, revisions = revisions +"
+                + " 1, changed_at = ?3, due_at = ?3 WHERE id = ?4",
+            state.name(),
+            TableAccess.text(value),
+            time.getAsLong(),
+            known.id());
+      }
+      return time;
+    }
     return executeReturningTime(
         "WITH ended AS (UPDATE durable_execution e SET promise_state = ?, promise_value = ?,"
             + " settled_at = t.at, task_state = 'FULFILLED', since = t.at, lease_until = 0,"
@@ -125,6 +146,40 @@ public record SingleTripWrites(TableAccess tables) {
         i,
         state.name(),
         TableAccess.text(value));
+  }
+
+  private OptionalLong appendUnderLock(
+      StoredExecution known, long after, int i, StepName name, PromiseState state, Value value)
+      throws SQLException {
+    List<Long> time =
+        tables.list(
+            "SELECT t.at FROM durable_execution e, (SELECT MAX("
+                + tables.now()
+                + ", ?) AS at) t"
+                + IF_UNCHANGED,
+            row -> row.getLong(1),
+            after,
+            known.id(),
+            known.revision(),
+            known.origin().startedAt(),
+            Objects.requireNonNull(known.care().worker()));
+    if (time.isEmpty()) {
+      return OptionalLong.empty();
+    }
+    long at = time.getFirst();
+    tables.update(
+        "INSERT INTO durable_step (execution, "
+            + StepRows.COLUMNS
+            + ") VALUES (?, ?, ?, ?, ?, ?, ?, FALSE, ?, FALSE)",
+        known.id(),
+        i,
+        name.kind().name(),
+        name.name(),
+        state.name(),
+        TableAccess.text(value),
+        at,
+        at);
+    return OptionalLong.of(at);
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.lockstep.durable.Value;
 import dev.lockstep.durable.jdbc.internal.connection.BorrowedConnection;
 import dev.lockstep.durable.jdbc.internal.connection.ChunkedUpload;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
+import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -44,7 +45,7 @@ public final class TableAccess {
     return borrowed;
   }
 
-  SqlDialect dialect() {
+  public SqlDialect dialect() {
     return dialect;
   }
 
@@ -98,14 +99,27 @@ public final class TableAccess {
    * ExecutionRows#lock}.
    */
   public void beginChange() throws SQLException {
-    execute(dialect.beforeChange());
+    if (!changeSettings().isEmpty()) {
+      execute(List.of(changeSettings()));
+    }
+  }
+
+  /**
+   * Returns the statements that set up a modifying transaction. A joined transaction keeps its
+   * settings.
+   */
+  String changeSettings() {
+    return borrowed.isJoined() ? "" : dialect.changeSettings(borrowed.kind());
+  }
+
+  String synchronousCommitColumn() {
+    return borrowed.isJoined() ? "" : dialect.synchronousCommitColumn();
   }
 
   /** Sets up a modifying transaction, and returns the database's current time. */
   public long time() throws SQLException {
     try (PreparedStatement select =
-            prepare(
-                dialect.withChangeSettings("SELECT " + now + dialect.synchronousCommitColumn()));
+            prepare(changeSettings() + "SELECT " + now + synchronousCommitColumn());
         ResultSet rows = SqlDialect.firstRows(select)) {
       rows.next();
       return rows.getLong(1);
@@ -189,7 +203,11 @@ public final class TableAccess {
   boolean insertIfAbsent(String sql, @Nullable Object... values) throws SQLException {
     try {
       return update(
-              sql + (dialect == SqlDialect.POSTGRESQL ? " ON CONFLICT DO NOTHING" : ""), values)
+              sql
+                  + (dialect == SqlDialect.POSTGRESQL || dialect == SqlDialect.SQLITE
+                      ? " ON CONFLICT DO NOTHING"
+                      : ""),
+              values)
           > 0;
     } catch (SQLException e) {
       if (SqlDialect.isDuplicate(e)) {
@@ -208,9 +226,10 @@ public final class TableAccess {
   PreparedStatement prepare(String sql, @Nullable Object... arguments) throws SQLException {
     ChunkedUpload.Sql sent = new ChunkedUpload.Sql(sql, Arrays.asList(arguments));
     if (dialect == SqlDialect.POSTGRESQL
+        && !borrowed.isJoined()
         && sent.arguments().stream().anyMatch(ChunkedUpload::isLong)) {
       if (!borrowed.isInTransaction()) {
-        borrowed.begin(Connection.TRANSACTION_READ_COMMITTED);
+        borrowed.begin(TransactionKind.WRITE);
         beginChange();
       }
       sent = new ChunkedUpload(borrowed).uploadLongArguments(sent);

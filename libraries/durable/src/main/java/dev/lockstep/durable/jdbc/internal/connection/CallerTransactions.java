@@ -1,0 +1,203 @@
+package dev.lockstep.durable.jdbc.internal.connection;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the application's open transactions from connections that are free. A data source may give
+ * a thread the connection of that thread's transaction. JDBC has no way to ask for this, and such a
+ * connection looks like one from a pool with auto-commit off. This class is thread-safe.
+ */
+final class CallerTransactions {
+
+  /** The packages of data sources that never share a connection. */
+  private static final List<String> PLAIN_SOURCES =
+      List.of(
+          "com.zaxxer.hikari.",
+          "org.h2.",
+          "org.postgresql.",
+          "org.sqlite.",
+          SqliteDataSource.class.getName());
+
+  private enum Owner {
+    NOBODY,
+    CALLER,
+    /** The library may neither commit the connection, nor rely on the application to do so. */
+    UNKNOWN
+  }
+
+  /** The behaviour of the data source for a thread that has no transaction. */
+  private record Defaults(boolean autoCommit, boolean closesStatements) {}
+
+  private final DataSource database;
+  private final boolean isPlain;
+  private final @Nullable SpringTransactions spring;
+  private volatile @Nullable Defaults defaults;
+
+  CallerTransactions(DataSource database) {
+    this.database = database;
+    this.isPlain = PLAIN_SOURCES.stream().anyMatch(database.getClass().getName()::startsWith);
+    this.spring = SpringTransactions.find(database);
+  }
+
+  /** Returns a connection that is in no transaction of the application. */
+  Connection freeConnection() throws SQLException {
+    Connection connection = connect();
+    if (isPlain || connection.getAutoCommit()) {
+      if (defaults == null) {
+        defaults = new Defaults(/* autoCommit= */ true, /* closesStatements= */ false);
+      }
+      return connection;
+    }
+    return examineAndClose(connection) == Owner.NOBODY ? connect() : inNewThread(this::connect);
+  }
+
+  /**
+   * Returns a connection in this thread's transaction, which must be closed, or null if the data
+   * source gives none.
+   */
+  @Nullable Connection sharedConnection() throws SQLException {
+    return !isPlain && examineAndClose(connect()) == Owner.CALLER ? connect() : null;
+  }
+
+  /**
+   * Returns Spring's own connection for this thread's transaction, which must not be closed, or
+   * null.
+   */
+  @Nullable Connection springConnection() throws SQLException {
+    if (spring == null) {
+      return null;
+    }
+    Connection bound = spring.boundConnection(database);
+    return bound != null && spring.bindingOf(bound) == SpringTransactions.Binding.ACTIVE
+        ? bound
+        : null;
+  }
+
+  /** Prepares for a change in this thread's transaction. */
+  void beforeChange(Connection connection) throws SQLException {
+    if (spring != null && spring.bindingOf(connection) == SpringTransactions.Binding.ACTIVE) {
+      spring.commitIfTooLate(connection);
+    }
+  }
+
+  private Owner examineAndClose(Connection connection) throws SQLException {
+    SpringTransactions.Binding binding;
+    try (connection) {
+      if (connection.getAutoCommit()) {
+        return Owner.NOBODY;
+      }
+      binding = spring == null ? SpringTransactions.Binding.NONE : spring.bindingOf(connection);
+    }
+    return switch (binding) {
+      case ACTIVE -> Owner.CALLER;
+      case COMPLETED -> Owner.NOBODY;
+      case UNMANAGED -> Owner.UNKNOWN;
+      case NONE -> ownerByExperiment();
+    };
+  }
+
+  private Owner ownerByExperiment() throws SQLException {
+    Defaults usual = defaults;
+    if (usual == null) {
+      usual = inNewThread(this::observe);
+      defaults = usual;
+    }
+    if (usual.autoCommit()) {
+      // The pool may merely have failed to reset a connection, but it does not lend one twice.
+      try (Connection first = connect();
+          Connection second = connect()) {
+        return isSameSession(first, second) ? Owner.CALLER : Owner.NOBODY;
+      }
+    }
+    // Here every call is in doubt, and borrowing two connections for each could exhaust the pool.
+    // But closing a shared connection does not return it to the pool, so its statements stay open.
+    if (!usual.closesStatements()) {
+      return Owner.UNKNOWN;
+    }
+    return observe().closesStatements() ? Owner.NOBODY : Owner.CALLER;
+  }
+
+  private Defaults observe() throws SQLException {
+    boolean autoCommit;
+    Statement statement;
+    Connection parent;
+    try (Connection connection = connect()) {
+      autoCommit = connection.getAutoCommit();
+      statement = connection.createStatement();
+      parent = statement.getConnection();
+    }
+    if (parent.isClosed()) {
+      return new Defaults(autoCommit, /* closesStatements= */ true);
+    }
+    try (statement) {
+      return new Defaults(autoCommit, statement.isClosed());
+    }
+  }
+
+  /** Returns whether two connections wrap the same connection of the driver. */
+  @SuppressWarnings("ReferenceEquality")
+  static boolean isSameSession(Connection one, Connection other) throws SQLException {
+    return driverConnection(one) == driverConnection(other);
+  }
+
+  static Connection driverConnection(Connection connection) throws SQLException {
+    // Spring's proxies unwrap to themselves, but do not wrap the metadata.
+    Connection inner = connection.getMetaData().getConnection();
+    try {
+      return Objects.requireNonNullElse(inner.unwrap(Connection.class), inner);
+    } catch (SQLException notSupported) {
+      return inner;
+    }
+  }
+
+  private Connection connect() throws SQLException {
+    Connection connection;
+    try {
+      connection = database.getConnection();
+    } catch (RuntimeException e) {
+      // A closed pool may throw this, for example.
+      throw new SQLException("the data source gives no connection: " + e, e);
+    }
+    try {
+      if (!isPlain) {
+        // A lazy proxy chooses its target in the thread that first uses it.
+        boolean unused = connection.getAutoCommit();
+      }
+      return connection;
+    } catch (SQLException | RuntimeException | Error e) {
+      try (connection) {
+        throw e;
+      }
+    }
+  }
+
+  private static <T> T inNewThread(Callable<T> work) throws SQLException {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Thread.ofPlatform()
+        .name("borrows a connection")
+        .daemon()
+        .inheritInheritableThreadLocals(false)
+        .start(
+            () -> {
+              try {
+                result.complete(work.call());
+              } catch (Throwable e) {
+                result.completeExceptionally(e);
+              }
+            });
+    try {
+      return result.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e.getCause());
+    }
+  }
+}

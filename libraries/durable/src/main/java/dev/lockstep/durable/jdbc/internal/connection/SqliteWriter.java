@@ -1,0 +1,222 @@
+package dev.lockstep.durable.jdbc.internal.connection;
+
+import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the threads of a process take turns at writing to SQLite, with group commit. Threads that
+ * are waiting make their changes in the same transaction, each under a savepoint, and the last of
+ * them commits. No thread returns before that commit is synced. This class is thread-safe.
+ */
+public final class SqliteWriter {
+
+  private static final int MAX_GROUP_SIZE = 64;
+
+  /**
+   * The interval at which a member checks that its group still has a thread that will commit it.
+   */
+  private static final long COMMIT_CHECK_MILLIS = 100;
+
+  /**
+   * SQLite has no queue for its write lock. By default, the application's connections try every 100
+   * ms, and give up after 3 seconds. A writer that is almost always busy therefore pauses once in
+   * this period.
+   */
+  private static final Duration PAUSE_PERIOD = Duration.ofSeconds(2);
+
+  private static final Duration PAUSE = Duration.ofMillis(105);
+
+  /** The changes that share a transaction. */
+  private static final class Group {
+    final BorrowedConnection borrowed;
+    final long startNanos = System.nanoTime();
+    final CompletableFuture<Boolean> committed = new CompletableFuture<>();
+    int size;
+
+    Group(BorrowedConnection borrowed) {
+      this.borrowed = borrowed;
+    }
+  }
+
+  private final ConnectionSource connections;
+  private final Runnable onRollback;
+
+  /** Guards the fields below, and the connection of the open group. */
+  private final ReentrantLock turn = new ReentrantLock(true);
+
+  private @Nullable Group open;
+  private long periodStartNanos = System.nanoTime();
+  private long busyNanos;
+
+  /**
+   * Creates a writer.
+   *
+   * @param onRollback called if a group fails, whose members may have cached each other's changes
+   */
+  public SqliteWriter(ConnectionSource connections, Runnable onRollback) {
+    this.connections = connections;
+    this.onRollback = onRollback;
+  }
+
+  /** Makes a change in a transaction of its own, because it runs the application's statements. */
+  public <T> T writeAlone(BorrowedConnection.Work<T> work) throws SQLException {
+    awaitTurn();
+    try {
+      commitOpenGroup();
+      pauseIfDue();
+      long start = System.nanoTime();
+      try (BorrowedConnection borrowed = connections.borrow()) {
+        borrowed.begin(TransactionKind.STEP);
+        T result = connections.runStep(borrowed, work);
+        borrowed.commit();
+        return result;
+      } finally {
+        busyNanos += System.nanoTime() - start;
+      }
+    } finally {
+      turn.unlock();
+    }
+  }
+
+  /**
+   * Makes a change, and waits until it is committed. If {@code work} throws, only its own changes
+   * are undone.
+   */
+  public <T> T write(BorrowedConnection.Work<T> work) throws SQLException {
+    awaitTurn();
+    // The thread that borrows a connection also returns it, as some data sources require.
+    try (BorrowedConnection own = open == null ? connections.borrow() : null) {
+      if (own != null) {
+        pauseIfDue();
+        own.begin(TransactionKind.WRITE);
+        open = new Group(own);
+      }
+      Group group = Objects.requireNonNull(open);
+      try {
+        return applyInGroup(group, work);
+      } finally {
+        if (++group.size >= MAX_GROUP_SIZE || !turn.hasQueuedThreads()) {
+          commitOpenGroup();
+        }
+        turn.unlock();
+        // Even an exception may rest on the change of another member, so it also waits.
+        awaitCommit(group);
+      }
+    } finally {
+      if (turn.isHeldByCurrentThread()) {
+        turn.unlock();
+      }
+    }
+  }
+
+  private <T> T applyInGroup(Group group, BorrowedConnection.Work<T> work) throws SQLException {
+    Connection connection = group.borrowed.connection();
+    // The names differ, so that a rollback can never reach the savepoint of an earlier member.
+    String savepoint = "member_" + group.size;
+    try {
+      SqlDialect.execute(connection, "SAVEPOINT " + savepoint);
+      T result = work.apply(group.borrowed);
+      SqlDialect.execute(connection, "RELEASE " + savepoint);
+      return result;
+    } catch (SQLException | RuntimeException | Error e) {
+      try {
+        SqlDialect.execute(connection, "ROLLBACK TO " + savepoint);
+      } catch (SQLException | RuntimeException | Error wholeTransactionIsLost) {
+        fail(group, e);
+      }
+      throw e;
+    }
+  }
+
+  private void commitOpenGroup() {
+    Group group = open;
+    if (group != null) {
+      try {
+        group.borrowed.commit();
+        open = null;
+        busyNanos += System.nanoTime() - group.startNanos;
+        group.committed.complete(true);
+      } catch (SQLException | RuntimeException | Error e) {
+        fail(group, e);
+      }
+    }
+  }
+
+  private void fail(Group group, Throwable failure) {
+    open = null;
+    onRollback.run();
+    group.committed.completeExceptionally(failure);
+  }
+
+  private void awaitCommit(Group group) throws SQLException {
+    boolean wasInterrupted = false;
+    try {
+      while (true) {
+        try {
+          group.committed.get(COMMIT_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+          return;
+        } catch (InterruptedException e) {
+          wasInterrupted = true;
+        } catch (TimeoutException e) {
+          // The thread that was next may have stopped waiting for its turn.
+          if (turn.tryLock()) {
+            try {
+              commitOpenGroup();
+            } finally {
+              turn.unlock();
+            }
+          }
+        } catch (ExecutionException e) {
+          throw e.getCause() instanceof SQLException failure
+              ? new SQLException(failure.getMessage(), SqlDialect.stateOf(failure), failure)
+              : new SQLException(e.getCause());
+        }
+      }
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void awaitTurn() throws SQLException {
+    if (turn.isHeldByCurrentThread()) {
+      throw new SQLException(
+          "this call cannot be made within transact, which holds SQLite's write lock", "25001");
+    }
+    // A step that has completed is recorded even if its thread has been interrupted.
+    DeferredInterrupt interrupt = DeferredInterrupt.beginIf(true);
+    try (interrupt) {
+      if (turn.tryLock(SqliteSession.MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw SqliteSession.waitAbandoned();
+  }
+
+  private void pauseIfDue() {
+    long elapsed = System.nanoTime() - periodStartNanos;
+    if (elapsed >= PAUSE_PERIOD.toNanos()) {
+      if (busyNanos > elapsed / 4 * 3) {
+        try {
+          Thread.sleep(PAUSE);
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+      }
+      periodStartNanos = System.nanoTime();
+      busyNanos = 0;
+    }
+  }
+}
