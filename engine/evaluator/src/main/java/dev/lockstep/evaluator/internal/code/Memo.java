@@ -133,15 +133,14 @@ final class Memo extends ExpressionNode {
     this.keyWork = INPUT_WORK * inputs.length;
   }
 
-  private long key(Value[] frame) {
+  /** Returns the key for a frame. Its lowest bit is not used. */
+long key(Value[] frame) {
     return firstSlot >= 0
-        ? combine(hashOf(frame[firstSlot]), hashOf(frame[lastSlot]))
+        ? combine(Value.hashOf(frame[firstSlot]), Value.hashOf(frame[lastSlot]))
         : longKey(frame);
   }
 
-  private static long hashOf(@Nullable Value value) {
-    return value == null ? HASH_MULTIPLIER : value.hash();
-  }
+  
 
   private long longKey(Value[] frame) {
     if (inputs != null) {
@@ -149,7 +148,7 @@ final class Memo extends ExpressionNode {
     }
     long key = HASH_MULTIPLIER;
     for (int slot : slots) {
-      key = combine(key, hashOf(frame[slot]));
+      key = combine(key, Value.hashOf(frame[slot]));
     }
     return key;
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * of its slots, such as {@code log[i]}, {@code Len(log[i])} or the messages of one type. The hash
  * of the input contributes to the key under which a {@link Memo} caches the result.
  *
- * <p>Reading an input never throws an exception. If the part does not exist, its hash is 0. This is
+ * <p>Reading an input never throws an exception. If the part does not exist, it has the hash of a missing value. This is
  * safe because an evaluation that read the missing part would have failed, so no cached result
  * depends on that part.
  */
@@ -70,10 +70,10 @@ final class MemoInput {
     this.argument = op == Op.APPLY && selection == null ? new KeyFinder(path.operand(1)) : null;
   }
 
-  /** Returns the hash of this input's value, or 0 if the part does not exist. */
+  /** Returns the hash of this input's value, which may be missing. */
   long hash(Value[] frame) {
     Value value = (selection == null || whole == null) ? value(frame) : whole.value(frame);
-    return value == null ? 0 : selection == null ? value.hash() : selection.hash(value, frame);
+    return value == null || selection == null ? Value.hashOf(value) : selection.hash(value, frame);
   }
 
   private @Nullable Value value(Value[] frame) {

@@ -15,7 +15,9 @@ public record SampledState(Value[] state, int level, int successors, long finger
   static SampledState of(Value[] state, int level, StateBatch successors) {
     long sum = 0;
     for (int i = 0; i < successors.size(); i++) {
-      sum += successors.fingerprint(i);
+      // Fingerprints are sums over the variables. Without mixing, two successors could exchange the
+// values of a variable unnoticed.
+sum += Value.mix(successors.fingerprint(i));
     }
     return new SampledState(state, level, successors.size(), sum);
   }
@@ -24,7 +26,7 @@ public record SampledState(Value[] state, int level, int successors, long finger
   public boolean agreesWith(List<Successor> recomputed) {
     long sum = 0;
     for (Successor successor : recomputed) {
-      sum += successor.fingerprint();
+      sum += Value.mix(successor.fingerprint());
     }
     return recomputed.size() == successors && sum == fingerprintSum;
   }

@@ -34,7 +34,7 @@ public final class TermFactory {
 
   private final int variables;
   private final StrictOperations primitives;
-  private final Map<String, Term> failures = new HashMap<>();
+  private final Map<List<Object>, Term> failures = new HashMap<>();
   private final ReadJournal journal = new ReadJournal();
   private final Term truth;
   private final Term falsity;
@@ -186,11 +186,8 @@ public final class TermFactory {
 
   /** Returns a term that fails if it is ever evaluated. */
   public Term fail(EvaluationException failure) {
-    String message = String.valueOf(failure.getMessage());
-    Term known = failures.get(message);
-    if (known == null) {
-      known = make(Op.FAIL, NO_SLOT, failure);
-      failures.put(message, known);
+    List<Object> key = List.of(failure.isUnsupported(), String.valueOf(failure.getMessage()));
+Term known = failures.get(key); if (known == null) { known = make(Op.FAIL, NO_SLOT, failure); failures.put(key, known);
     }
     return known;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.compiled;
 
+import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
@@ -27,8 +28,7 @@ final class SuccessorsQuery implements QueryDispatcher.Query<List<SpecStep>> {
 
   /**
    * The sum of the hashes of the targets that Lockstep's evaluator found, minus that of TLC's
-   * targets. It is 0 if both found the same targets.
-   */
+   * targets. It is 0 if both found the same targets. The hashes are mixed first, because they are sums themselves. */
   private long balance;
 
   SuccessorsQuery(DualState from, NextRelation.Selection selection, Predicate<SpecState> accepts) {
@@ -47,7 +47,7 @@ final class SuccessorsQuery implements QueryDispatcher.Query<List<SpecStep>> {
     Predicate<SpecState> summing =
         target -> {
           hasOffered = true;
-          balance += ((DualState) target).hash();
+          balance += Value.mix(((DualState) target).hash());
           return accepts.test(target);
         };
     ours = new SuccessorWalk(program, session, from, selection, summing).steps();
@@ -76,7 +76,7 @@ final class SuccessorsQuery implements QueryDispatcher.Query<List<SpecStep>> {
       List<SpecStep> steps =
           byTlc(
               target -> {
-                balance -= ((DualState) target).hash();
+                balance -= Value.mix(((DualState) target).hash());
                 return accepted.contains(target);
               });
       if (balance == 0) {
