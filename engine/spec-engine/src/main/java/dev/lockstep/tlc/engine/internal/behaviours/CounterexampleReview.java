@@ -46,11 +46,7 @@ public final class CounterexampleReview {
    */
   private static final int MAX_UNCONSTRAINED_STATES = 100_000;
 
-  /**
-   * The number of states in which to test that the fair actions are subactions of the next-state
-   * relation.
-   */
-  private static final int FAIRNESS_TEST_STATES = 10_000;
+  
 
   static final int BYTES_PER_STATE = 4_000;
 
@@ -104,7 +100,7 @@ public final class CounterexampleReview {
       throws SpecException {
     boolean isAboutRun =
         violation.kind() != Kind.ASSUMPTION && violation.kind() != Kind.POSTCONDITION;
-    List<Action> doubtful = isAboutRun ? MachineClosure.unprovenConjuncts(tool) : List.of();
+    List<Action> doubtful = isAboutRun ? MachineClosure.unprovenConjuncts(tool, run.isEmpty() ? null : run.getLast()) : List.of();
     if (doubtful.isEmpty()) {
       return Optional.empty();
     }
@@ -122,7 +118,7 @@ public final class CounterexampleReview {
                     : "violates " + violation.property());
     String reason;
     try {
-      return decide(run, conjuncts, found);
+      return decide(run, found);
     } catch (UndecidedException e) {
       reason = e.getMessage();
     } catch (OutOfMemoryError e) {
@@ -138,7 +134,7 @@ public final class CounterexampleReview {
                     .formatted(found, reason)));
   }
 
-  private Optional<Result> decide(List<TLCState> run, String doubtful, String found)
+  private Optional<Result> decide(List<TLCState> run, String found)
       throws UndecidedException, SpecException {
     long limit = Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
     long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
@@ -150,7 +146,7 @@ public final class CounterexampleReview {
       if (!run.isEmpty()) {
         BehaviourGraph extensions = new BehaviourGraph(spec, labels, conjuncts);
         extensions.addCounterexample(run);
-        if (extendsToBehaviour(extensions, shortLimit, doubtful)) {
+        if (search(extensions, shortLimit).isPresent()) {
           return Optional.empty();
         }
       }
@@ -212,30 +208,7 @@ public final class CounterexampleReview {
     return !labels.hasActions();
   }
 
-  /**
-   * Returns whether some behaviour begins with the graph's counterexample. A run with an unbounded
-   * counter has no loop, so a search cannot find its behaviour. In that case this method relies on
-   * the fact that a scheduler can satisfy all fairness conditions if the next-state relation can
-   * take each fair action whenever that action is enabled.
-   */
-  private boolean extendsToBehaviour(BehaviourGraph graph, long limit, String doubtful)
-      throws UndecidedException {
-    if (MachineClosure.hasOnlyFairness(tool)) {
-      try {
-        return search(graph, Math.min(limit, FAIRNESS_TEST_STATES)).isPresent();
-      } catch (UndecidedException e) {
-        if (!isCancelled.getAsBoolean() && !graph.blocksFairAction()) {
-          spec.diagnostics()
-              .warn(
-                  ("the verdict assumes that %s is fairness of parts of the next-state relation."
-                          + " This was tested in states after the counterexample, but not proved")
-                      .formatted(doubtful));
-          return true;
-        }
-      }
-    }
-    return search(graph, limit).isPresent();
-  }
+  
 
   /** Returns a behaviour that violates a safety property, or empty if there is none. */
   private Optional<Behaviour> search(BehaviourGraph graph, long limit) throws UndecidedException {

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.Arrays;
@@ -19,7 +21,7 @@ import tlc2.value.impl.LazyValue;
  * Recognizes the temporal conjuncts of a specification that cannot rule out any finite run, that
  * is, those that keep the specification machine closed. The recognized conjuncts are weak and
  * strong fairness conditions on subactions of the next-state relation (Specifying Systems, section
- * 8.9.2). The analysis is static and examines no states.
+ * 8.9.2). The analysis explores no states.
  */
 public final class MachineClosure {
 
@@ -32,31 +34,24 @@ public final class MachineClosure {
   private final Tool tool;
   private final FormulaComparison comparison;
 
-  private final boolean needsProof;
+  private final @Nullable TLCState start;
 
-  private MachineClosure(Tool tool, boolean needsProof) {
-    this.needsProof = needsProof;
+  private MachineClosure(Tool tool, @Nullable TLCState start) { this.start = start;
     this.tool = tool;
     this.comparison = new FormulaComparison(tool);
   }
 
   /** Returns whether every finite run is known to be a prefix of a behaviour. */
   public static boolean isEvident(Tool tool) {
-    return unprovenConjuncts(tool).isEmpty();
-  }
-
-  /** Returns the temporal conjuncts that may rule out a finite run. */
-  static List<Action> unprovenConjuncts(Tool tool) {
-    return new MachineClosure(tool, /* needsProof= */ true).unrecognized();
+    return unprovenConjuncts(tool, null).isEmpty();
   }
 
   /**
-   * Returns whether all temporal conjuncts are weak or strong fairness conditions, even if their
-   * actions are not subactions of the next-state relation.
-   */
-  static boolean hasOnlyFairness(Tool tool) {
-    return new MachineClosure(tool, /* needsProof= */ false).unrecognized().isEmpty();
-  }
+ * Returns the temporal conjuncts that may rule out a finite run.
+ *
+ * @param last the last state of the run, or null to ask about all runs
+ */
+static List<Action> unprovenConjuncts(Tool tool, @Nullable TLCState last) { return new MachineClosure(tool, last).unrecognized(); }
 
   private List<Action> unrecognized() {
     return Arrays.stream(tool.getTemporals())
@@ -79,9 +74,7 @@ public final class MachineClosure {
     }
     return switch (formula.opcode()) {
       case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
-          !needsProof
-              || (isSubstitutionHarmless(formula.context())
-                  && new SubactionProof(tool, comparison).proves(formula.operands().getLast()));
+          isSubstitutionHarmless(formula.context()) && new SubactionProof(tool, comparison, formula, start).succeeds();
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
           formula.operands().stream().allMatch(this::isFairness);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->

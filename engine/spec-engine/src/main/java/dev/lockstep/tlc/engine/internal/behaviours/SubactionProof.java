@@ -1,5 +1,8 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
+import tla2sany.semantic.SymbolNode;
+import tlc2.value.IValue;
+import tlc2.tool.TLCState;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.ArrayList;
@@ -20,7 +23,7 @@ import tlc2.value.impl.Value;
 
 /**
  * Tries to prove that an action implies the next-state relation. It splits the action into facts,
- * and looks for a disjunct of the relation that follows from these facts.
+ * and looks for a disjunct of the relation that follows from these facts. The disjunct may also assign variables that the fairness condition does not mention, such as a history variable.
  */
 final class SubactionProof {
 
@@ -30,28 +33,37 @@ final class SubactionProof {
 
   private final Tool tool;
   private final FormulaComparison comparison;
+private final ContextualFormula fairness; private final @Nullable TLCState start; private final VariableUses variables;
+
+/** The variables that the current disjunct assigns in addition to the action. */
+private final List<SymbolNode> assigned = new ArrayList<>();
 
   /** The formulas that are true of each step of the action in the current case of the proof. */
   private final List<ContextualFormula> facts = new ArrayList<>();
 
   private int steps;
 
-  SubactionProof(Tool tool, FormulaComparison comparison) {
+  /**
+ * Prepares the proof for the action of a fairness condition.
+ *
+ * @param start if not null, the proof covers only the states that are reachable from this one
+ */
+SubactionProof(Tool tool, FormulaComparison comparison, ContextualFormula fairness, @Nullable TLCState start) {
+this.fairness = fairness; this.start = start; this.variables = new VariableUses(tool);
     this.tool = tool;
     this.comparison = comparison;
   }
 
-  boolean proves(ContextualFormula action) {
-    return proves(action, 0);
+  boolean succeeds() { return proves(fairness.operands().getLast(), 0);
   }
 
   private boolean proves(ContextualFormula action, int depth) {
     int known = facts.size();
     assume(action, depth);
     List<ContextualFormula> added = List.copyOf(facts.subList(known, facts.size()));
-    Action next = tool.getNextStateSpec();
+    assigned.clear();
     boolean isProved =
-        follows(new ContextualFormula(next.pred, next.con), elements(), 0)
+        follows(variables.next(), elements(), 0)
             || added.stream().anyMatch(fact -> provesEachCase(fact, depth + 1));
     facts.subList(known, facts.size()).clear();
     return isProved;
@@ -128,6 +140,18 @@ final class SubactionProof {
   }
 
   private boolean follows(ContextualFormula goal, List<Object> elements, int depth) {
+int before = assigned.size();
+if (followsByForm(goal, elements, depth) || assignsOtherVariables(goal)) { return true; }
+assigned.subList(before, assigned.size()).clear();
+return false;
+}
+
+private boolean assignsOtherVariables(ContextualFormula goal) {
+List<SymbolNode> targets = variables.assignedBy(goal);
+return targets.stream().noneMatch(one -> assigned.contains(one) || variables.mayMention(fairness, one)) && assigned.addAll(targets);
+}
+
+private boolean followsByForm(ContextualFormula goal, List<Object> elements, int depth) {
     if (!tryConsumeStep(depth)) {
       return false;
     }
@@ -195,7 +219,8 @@ final class SubactionProof {
       return true;
     }
     try {
-      if (!(set.constant(tool) instanceof Value constant)) {
+      IValue fixed = start != null && variables.isFixed(set) ? tool.eval(set.node(), set.context(), start) : set.constant(tool);
+if (!(fixed instanceof Value constant)) {
         return false;
       }
       return element instanceof Value value
