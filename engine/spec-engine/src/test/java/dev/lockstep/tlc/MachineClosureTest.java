@@ -1,6 +1,5 @@
 package dev.lockstep.tlc;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -8,6 +7,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -164,27 +164,34 @@ final class MachineClosureTest extends SmallModelTestBase {
     Result result = check(model, "SPECIFICATION Spec INVARIANT Small");
 
     assertThat(result.property()).as(result.reason()).contains("Small");
-    assertThat(result.warnings()).isEmpty(); }
+    assertThat(result.warnings()).isEmpty();
+  }
 
-@ParameterizedTest
-@CsvSource(delimiter = ';', quoteCharacter = '"', value = {
-"Tick(1) /\\ h' = <<x>>; VIOLATED",
-"\\E p \\in DOMAIN h : Tick(p) /\\ UNCHANGED h; VIOLATED",
-"x < 11000 /\\ Tick(1) /\\ h' = h; INCONCLUSIVE",
-"Tick(1) /\\ h' = h /\\ h' = <<x \\div 9>>; INCONCLUSIVE",
-"x' = 3 /\\ h' = h; INCONCLUSIVE",
-"\\E p \\in DOMAIN h : Tick(p) /\\ h' = IF x < 9 THEN h ELSE <<>>; INCONCLUSIVE"})
-void a_run_is_a_violation_only_if_the_fair_action_is_never_blocked_after_it(String next, Verdict verdict) throws Exception {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      value = {
+        "Tick(1) /\\ h' = <<x>>; VIOLATED",
+        "\\E p \\in DOMAIN h : Tick(p) /\\ UNCHANGED h; VIOLATED",
+        "x < 11000 /\\ Tick(1) /\\ h' = h; INCONCLUSIVE",
+        "Tick(1) /\\ h' = h /\\ h' = <<x \\div 9>>; INCONCLUSIVE",
+        "x' = 3 /\\ h' = h; INCONCLUSIVE",
+        "\\E p \\in DOMAIN h : Tick(p) /\\ h' = IF x < 9 THEN h ELSE <<>>; INCONCLUSIVE"
+      })
+  void a_run_is_a_violation_only_if_the_fair_action_is_never_blocked_after_it(
+      String next, Verdict verdict) throws Exception {
     String model =
         """
         VARIABLES x, h
         Tick(p) == x' = x + p
         Spec == x = 0 /\\ h = <<0>> /\\ [][%s]_<<x, h>> /\\ WF_x(Tick(1))
         Small == x < 3
-        """.formatted(next);
+        """
+            .formatted(next);
 
-assertThat(check(model, "SPECIFICATION Spec INVARIANT Small").verdict()).isEqualTo(verdict);
-}
+    assertThat(check(model, "SPECIFICATION Spec INVARIANT Small").verdict()).isEqualTo(verdict);
+  }
 
   @Test
   void a_fair_action_that_no_step_can_take_is_not_mistaken_for_a_subaction() throws Exception {

@@ -30,19 +30,28 @@ class GeneratedSpecsTest {
   }
 
   @Test
-void a_fault_in_a_rare_state_is_found_although_the_caches_are_warm(@TempDir Path folder) throws Exception {
-ComparisonResults findings = SeededComparisonRunner.compare("rare-faults", RareFaultSpec.COMBINATIONS, folder, GeneratedSpecsTest::compareRareFault);
+  void a_fault_in_a_rare_state_is_found_although_the_caches_are_warm(@TempDir Path folder)
+      throws Exception {
+    ComparisonResults findings =
+        SeededComparisonRunner.compare(
+            "rare-faults",
+            RareFaultSpec.COMBINATIONS,
+            folder,
+            GeneratedSpecsTest::compareRareFault);
 
-assertThat(findings.shareOf("HOLDS")).isZero();
-if (!SeededComparisonRunner.isReplay()) { assertThat(findings.shareOf("VIOLATED")).isGreaterThan(0.1); }
-}
+    assertThat(findings.shareOf("HOLDS")).isZero();
+    if (!SeededComparisonRunner.isReplay()) {
+      assertThat(findings.shareOf("VIOLATED")).isGreaterThan(0.1);
+    }
+  }
 
-private static void compareRareFault(long seed, Path folder, ComparisonResults findings) throws Exception {
-SpecSource source = RareFaultSpec.write(seed, folder);
-findings.recordAgreement(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).verdict());
-}
+  private static void compareRareFault(long seed, Path folder, ComparisonResults findings)
+      throws Exception {
+    SpecSource source = RareFaultSpec.write(seed, folder);
+    findings.recordAgreement(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).verdict());
+  }
 
-private static void compare(long seed, Path folder, ComparisonResults findings) throws Exception {
+  private static void compare(long seed, Path folder, ComparisonResults findings) throws Exception {
     SpecSource source = RandomSpec.write(SeededComparisonRunner.random(seed), folder);
     ComparableOutcome expected = ComparableOutcome.check(source, Engine.TLC, 1).outcome();
     for (int workers : List.of(1, 3)) {

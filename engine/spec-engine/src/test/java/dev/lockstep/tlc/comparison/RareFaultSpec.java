@@ -2,37 +2,43 @@ package dev.lockstep.tlc.comparison;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.Random;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 
 /**
- * Writes a random model in which the same formulas see the same few values for hundreds of steps, and
- * then a missing or different value in a single state. By then the evaluator has filled its caches and built its indexes,
- * so a cache that confuses two keys hides the error or the violation.
+ * Writes a random model in which the same formulas see the same few values for hundreds of steps,
+ * and then a missing or different value in a single state. By then the evaluator has filled its
+ * caches and built its indexes, so a cache that confuses two keys hides the error or the violation.
  */
 final class RareFaultSpec {
 
-  /** A usual value, a similar one, and a formula about {@code v} that is 0 only for the usual one. */
+  /**
+   * A usual value, a similar one, and a formula about {@code v} that is 0 only for the usual one.
+   */
   private record Subject(String usual, String similar, String measure) {}
 
-  private static final List<Subject> SUBJECTS = List.of(
-      new Subject("{}", "{{}}", "Cardinality({e \\in v : e \\subseteq {1} /\\ e # {2}})"),
-      new Subject("<<>>", "<<{}>>", "Cardinality({i \\in DOMAIN v : v[i] = {} /\\ i > 0})"),
-      new Subject("0", "1", "Cardinality({i \\in 1..3 : i <= v /\\ i * v < 9})"),
-      new Subject("FALSE", "TRUE", "Cardinality({i \\in 1..3 : v /\\ i % 2 = 1})"),
-      new Subject("[a |-> {}, b |-> {0}]", "[a |-> {0}, b |-> {}]", "Cardinality({e \\in v.a : e \\notin v.b})"));
+  private static final List<Subject> SUBJECTS =
+      List.of(
+          new Subject("{}", "{{}}", "Cardinality({e \\in v : e \\subseteq {1} /\\ e # {2}})"),
+          new Subject("<<>>", "<<{}>>", "Cardinality({i \\in DOMAIN v : v[i] = {} /\\ i > 0})"),
+          new Subject("0", "1", "Cardinality({i \\in 1..3 : i <= v /\\ i * v < 9})"),
+          new Subject("FALSE", "TRUE", "Cardinality({i \\in 1..3 : v /\\ i % 2 = 1})"),
+          new Subject(
+              "[a |-> {}, b |-> {0}]",
+              "[a |-> {0}, b |-> {}]", "Cardinality({e \\in v.a : e \\notin v.b})"));
 
   /** The action of the rare step, and the invariant. */
   private record Fault(String action, String invariant) {}
 
-  private static final List<Fault> FAULTS = List.of(
-      new Fault("Plain", "Passes(open, table[t])"),
-      new Fault("Count /\\ s' = Similar", "n = 0"),
-      new Fault("s' = Similar /\\ Count", "n = 0"),
-      new Fault("s' = Similar /\\ n' = n", "Passes(open, CASE s = Usual -> s)"));
+  private static final List<Fault> FAULTS =
+      List.of(
+          new Fault("Plain", "Passes(open, table[t])"),
+          new Fault("Count /\\ s' = Similar", "n = 0"),
+          new Fault("s' = Similar /\\ Count", "n = 0"),
+          new Fault("s' = Similar /\\ n' = n", "Passes(open, CASE s = Usual -> s)"));
 
   /** The number of consecutive seeds that combine each subject with each fault. */
   static final int COMBINATIONS = SUBJECTS.size() * FAULTS.size();
@@ -57,7 +63,8 @@ final class RareFaultSpec {
       ====
       """;
 
-  private static final List<String> TESTS = List.of("Measure(v) = 0", "\\A k \\in 1..2 : Measure(v) < k", "Measure(v) + n = n");
+  private static final List<String> TESTS =
+      List.of("Measure(v) = 0", "\\A k \\in 1..2 : Measure(v) < k", "Measure(v) + n = n");
 
   private RareFaultSpec() {}
 
@@ -66,11 +73,20 @@ final class RareFaultSpec {
     int combination = Math.floorMod(seed, COMBINATIONS);
     Subject subject = SUBJECTS.get(combination % SUBJECTS.size());
     Fault fault = FAULTS.get(combination / SUBJECTS.size());
-    String module = MODULE.formatted(210 + random.nextInt(60), 2 + random.nextInt(100), subject.usual(), subject.similar(), subject.measure(),
-        TESTS.get(random.nextInt(TESTS.size())), fault.action(), fault.invariant());
+    String module =
+        MODULE.formatted(
+            210 + random.nextInt(60),
+            2 + random.nextInt(100),
+            subject.usual(),
+            subject.similar(),
+            subject.measure(),
+            TESTS.get(random.nextInt(TESTS.size())),
+            fault.action(),
+            fault.invariant());
     return SpecSource.ofFiles(
         Files.writeString(folder.resolve("Generated.tla"), module),
-        Files.writeString(folder.resolve("Generated.cfg"), "INIT Init NEXT Next INVARIANT Invariant"),
+        Files.writeString(
+            folder.resolve("Generated.cfg"), "INIT Init NEXT Next INVARIANT Invariant"),
         List.of());
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.tlc;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.internal.settings.CheckListener;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import dev.lockstep.tlc.internal.settings.ModelDescription;
@@ -42,6 +43,9 @@ final class RunListener implements CheckListener {
   private Optional<ErrorDescription> error = Optional.empty();
   private Optional<Result> firstViolation = Optional.empty();
   private long violations;
+  private long recoveredViolations;
+  private Optional<Violation> firstRecovered = Optional.empty();
+  private volatile boolean hasSearchEnded;
   private boolean isTemporalSafetyViolated;
   private boolean isParsing = true;
   private boolean hasInitialStates;
@@ -164,6 +168,13 @@ final class RunListener implements CheckListener {
   }
 
   @Override
+  public synchronized void violationsRecovered(long count, Optional<Violation> first) {
+    // After a fallback the count is 0, because TLC finds these violations again.
+    recoveredViolations = count;
+    firstRecovered = firstRecovered.or(() -> first);
+  }
+
+  @Override
   public void simulationStarted(SimulationStatistics counts) {
     simulation.ifPresent(report -> report.setStatistics(counts));
   }
@@ -181,6 +192,7 @@ final class RunListener implements CheckListener {
   @Override
   public void searchEnded(Progress counts, boolean stoppedAtViolation) {
     statistics.setFinalQueue(counts.queued());
+    hasSearchEnded = true;
   }
 
   @Override
@@ -275,13 +287,24 @@ final class RunListener implements CheckListener {
     return error;
   }
 
-  /** Returns the first of the violations after which the search has continued. */
-  synchronized Optional<Result> firstViolation() {
-    return firstViolation;
+  /** Returns whether the violation of a result is one after which the search has continued. */
+  synchronized boolean wasReported(Result result) {
+    return (result.trace().isEmpty() && result.violation().equals(firstRecovered))
+        || firstViolation
+            .filter(
+                first ->
+                    first.violation().equals(result.violation())
+                        && first.trace().equals(result.trace()))
+            .isPresent();
+  }
+
+  /** Returns whether the search has ended by itself, and was not stopped. */
+  boolean hasSearchEnded() {
+    return hasSearchEnded;
   }
 
   /** Returns the number of the violations after which the search has continued. */
   synchronized long violations() {
-    return violations;
+    return recoveredViolations + violations;
   }
 }

@@ -292,7 +292,7 @@ final class TlcRun {
     boolean isPostcondition =
         result.violation().filter(each -> each.kind() == Kind.POSTCONDITION).isPresent();
     if (result.verdict() == Verdict.VIOLATED
-        && !wasReported(result)
+        && !events.wasReported(result)
         && !(isPostcondition && events.hasFailedPostcondition())) {
       status = simulation.status(events.printViolation(result), events.error(), result.trace());
       events.printPostconditions();
@@ -302,6 +302,12 @@ final class TlcRun {
       return simulation.printNoInitialState(result);
     } else if (result.verdict() == Verdict.INCONCLUSIVE && !endedAsRequested(result)) {
       status = printInconclusive(result);
+    } else if (isUnfinished(result) && !isTimeUp()) {
+      status =
+          messages.error(
+              Code.GENERAL,
+              "The search has failed before all states were checked. Memory or disk space may have"
+                  + " run out.");
     } else if (hasFatalWarning) {
       status = ExitStatus.ERROR;
     } else {
@@ -340,15 +346,9 @@ final class TlcRun {
     return simulation.status(status, events.error(), run);
   }
 
-  /** Returns whether the violation of a result is one after which the search has continued. */
-  private boolean wasReported(Result result) {
-    return events
-        .firstViolation()
-        .filter(
-            first ->
-                first.violation().equals(result.violation())
-                    && first.trace().equals(result.trace()))
-        .isPresent();
+  /** Returns whether an exhaustive search was stopped, whatever violations it has passed. */
+  private boolean isUnfinished(Result result) {
+    return !options.simulation && result.verdict() != Verdict.HOLDS && !events.hasSearchEnded();
   }
 
   /** Returns whether a search without a verdict has done all that the user has asked for. */
@@ -366,7 +366,7 @@ final class TlcRun {
   }
 
   private void printSuccess(Result result) {
-    if (result.verdict() == Verdict.INCONCLUSIVE && !options.simulation) {
+    if (isUnfinished(result)) {
       messages.warning(
           Code.OTHER_WARNING,
           OptionParser.STOP_AFTER + " has ended the search before all states were checked.");

@@ -110,6 +110,42 @@ class TlcMainTest {
     assertThat(output).contains("Finished computing initial states", "has ended the search");
   }
 
+  @Tag("ci")
+  @ParameterizedTest
+  @CsvSource({"lockstep, ''", "tlc, -maxSetSize 1000"})
+  void checkpoints_go_on_after_a_violation_and_count_it(String engine, String option)
+      throws IOException {
+    write(
+        "N.tla",
+        """
+        ---- MODULE N ----
+        EXTENDS Naturals
+        VARIABLE n
+        Init == n = 0
+        Next == n' \\in n..(n + 50)
+        Inv == n # 0 /\\ n # 1
+        ====
+        """);
+    write("N.cfg", "INIT Init NEXT Next INVARIANT Inv");
+    properties.setProperty("tlc2.TLC.stopAfter", "1");
+
+    assertExits(0, "N -continue -checkpoint 1 -metadir m " + option);
+    assertThat(output)
+        .containsOnlyOnce("Inv is violated by the initial state")
+        .contains("checkpoint of", "has ended the search", "Engine: " + engine);
+
+    String recover = "N -recover m/" + folder.resolve("m").toFile().list()[0];
+    properties.setProperty("tlc2.TLC.stopAfter", "1");
+    assertExits(255, recover);
+    assertThat(output).contains("went on after a violation");
+
+    properties.setProperty("tlc2.TLC.stopAfter", "1");
+    assertExits(0, recover + " -continue");
+    assertThat(output)
+        .contains("the first of Inv", "Violations found: 2.", "has ended the search")
+        .doesNotContain("by the initial state");
+  }
+
   @Test
   void a_model_that_holds_gets_the_counts_and_names_lockstep_and_the_engine() {
     assertExits(0, "-workers auto M.tla -fp 7 -cleanup -note");

@@ -134,13 +134,11 @@ final class Memo extends ExpressionNode {
   }
 
   /** Returns the key for a frame. Its lowest bit is not used. */
-long key(Value[] frame) {
+  long key(Value[] frame) {
     return firstSlot >= 0
         ? combine(Value.hashOf(frame[firstSlot]), Value.hashOf(frame[lastSlot]))
         : longKey(frame);
   }
-
-  
 
   private long longKey(Value[] frame) {
     if (inputs != null) {

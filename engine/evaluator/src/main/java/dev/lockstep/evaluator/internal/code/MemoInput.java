@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * of its slots, such as {@code log[i]}, {@code Len(log[i])} or the messages of one type. The hash
  * of the input contributes to the key under which a {@link Memo} caches the result.
  *
- * <p>Reading an input never throws an exception. If the part does not exist, it has the hash of a missing value. This is
- * safe because an evaluation that read the missing part would have failed, so no cached result
- * depends on that part.
+ * <p>Reading an input never throws an exception. If the part does not exist, it has the hash of a
+ * missing value. This is safe because an evaluation that read the missing part would have failed,
+ * so no cached result depends on that part.
  */
 final class MemoInput {
 

@@ -53,7 +53,6 @@ public final class ModelSearch {
   private @Nullable RunRebuilder runs;
   private boolean hasRun;
   private boolean hasInitialWarning;
-  private boolean hasPassedViolation;
 
   /** The counts after all initial states were generated, or null until then. */
   private @Nullable SearchProgress initial;
@@ -359,7 +358,7 @@ public final class ModelSearch {
   }
 
   private void startCheckpoints() {
-    if (checkpoints != null && !hasPassedViolation) {
+    if (checkpoints != null) {
       checkpoints.explorationStarted();
     }
   }
@@ -496,8 +495,7 @@ public final class ModelSearch {
     if (passed.isEmpty()) {
       return;
     }
-    hasPassedViolation = true;
-    endCheckpoints();
+
     SearchPosition position = SearchPosition.current();
     SearchPosition.setCurrent(null);
     try {

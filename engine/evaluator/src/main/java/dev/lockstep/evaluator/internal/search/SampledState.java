@@ -16,8 +16,8 @@ public record SampledState(Value[] state, int level, int successors, long finger
     long sum = 0;
     for (int i = 0; i < successors.size(); i++) {
       // Fingerprints are sums over the variables. Without mixing, two successors could exchange the
-// values of a variable unnoticed.
-sum += Value.mix(successors.fingerprint(i));
+      // values of a variable unnoticed.
+      sum += Value.mix(successors.fingerprint(i));
     }
     return new SampledState(state, level, successors.size(), sum);
   }

@@ -63,13 +63,11 @@ public interface SearchCheckpoints {
 
   /**
    * Takes a snapshot, which the implementation must close. The thread that runs the search calls
-   * this method while all other workers are idle, and the search goes on when it returns.
+   * this method while all other workers are idle, and the search goes on when it returns. The
+   * control of the search has already got the violations among the states of the snapshot.
    */
   void save(SearchSnapshot snapshot) throws InterruptedException;
 
-  /**
-   * Called when the search has ended, or has passed a violation that a resumed search would not
-   * report. From then on, {@link #isDue} must return false.
-   */
+  /** Called when the search has ended. From then on, {@link #isDue} must return false. */
   void explorationEnded();
 }

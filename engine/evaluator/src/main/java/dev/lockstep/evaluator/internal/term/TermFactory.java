@@ -187,7 +187,10 @@ public final class TermFactory {
   /** Returns a term that fails if it is ever evaluated. */
   public Term fail(EvaluationException failure) {
     List<Object> key = List.of(failure.isUnsupported(), String.valueOf(failure.getMessage()));
-Term known = failures.get(key); if (known == null) { known = make(Op.FAIL, NO_SLOT, failure); failures.put(key, known);
+    Term known = failures.get(key);
+    if (known == null) {
+      known = make(Op.FAIL, NO_SLOT, failure);
+      failures.put(key, known);
     }
     return known;
   }

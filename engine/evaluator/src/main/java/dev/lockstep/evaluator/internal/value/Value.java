@@ -36,11 +36,12 @@ public final class Value {
   private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
   /**
- * The hash of a missing value, which is that of an atom of an unused kind. It differs from 0, which marks the empty entries of hash tables.
- */
-private static final long MISSING_HASH = mix((FUNCTION + 2L) << 40);
+   * The hash of a missing value, which is that of an atom of an unused kind. It differs from 0,
+   * which marks the empty entries of hash tables.
+   */
+  private static final long MISSING_HASH = mix((FUNCTION + 2L) << 40);
 
-private static final int MAX_WEIGHT = 1 << 28;
+  private static final int MAX_WEIGHT = 1 << 28;
   private static final int HEADER_WEIGHT = 14;
   private static final char UNTYPED = 0;
   private static final Value[] NO_ITEMS = {};
@@ -203,7 +204,10 @@ private static final int MAX_WEIGHT = 1 << 28;
   private boolean isOneToN() {
     int size = items.length;
     return size == 0
-        || (items[0].kind == INTEGER && items[0].number == 1 && items[size - 1].kind == INTEGER && items[size - 1].number == size);
+        || (items[0].kind == INTEGER
+            && items[0].number == 1
+            && items[size - 1].kind == INTEGER
+            && items[size - 1].number == size);
   }
 
   static int capped(long weight) {
@@ -226,9 +230,11 @@ private static final int MAX_WEIGHT = 1 << 28;
   }
 
   /** Returns the hash of a value that may be missing. No value has the hash of a missing one. */
-public static long hashOf(@Nullable Value value) { return value == null ? MISSING_HASH : value.hash; }
+  public static long hashOf(@Nullable Value value) {
+    return value == null ? MISSING_HASH : value.hash;
+  }
 
-/**
+  /**
    * Returns this value's contribution to the hash of a vector, such as a state, that holds it at
    * the given index.
    */

@@ -98,8 +98,9 @@ class SearchCheckpointsTest {
   }
 
   @Test
-  void no_checkpoint_follows_a_violation_that_the_search_has_passed() throws IOException {
-    builder.invariants.add(builder.test(builder.state, one -> x(one) != 2));
+  void a_checkpoint_follows_a_violation_that_the_search_has_passed() throws IOException {
+    builder.invariants.add(builder.test(builder.state, one -> x(one) != 2 && x(one) != 40));
+    List<Integer> lengths = new ArrayList<>();
     SearchModel model =
         builder.build(List.of(state(0, 0)), from -> List.of(state((x(from) + 1) % 50, y(from))));
     Attempt attempt = new Attempt(folder, Start.NEW, 10);
@@ -109,9 +110,20 @@ class SearchCheckpointsTest {
           public boolean continuesAfterViolation() {
             return true;
           }
+
+          @Override
+          public void violated(SearchOutcome.Violated violation) {
+            lengths.add(violation.run().size());
+          }
         };
 
-    assertThat(attempt.run(model, 1, AMPLE)).isFalse();
+    assertThat(attempt.run(model, 1, AMPLE)).isTrue();
+    lengths.clear();
+    Attempt resumed = new Attempt(folder, Start.MIGRATE, Integer.MAX_VALUE);
+    resumed.control = attempt.control;
+    resumed.run(model, 1, AMPLE);
+
+    assertThat(lengths).containsExactly(41);
   }
 
   /** Returns a model of a counter that runs in parallel with a set of strings. */

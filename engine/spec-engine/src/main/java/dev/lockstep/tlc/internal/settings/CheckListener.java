@@ -70,6 +70,13 @@ public interface CheckListener {
   default void violated(ModelChecker.Result violation) {}
 
   /**
+   * Called whenever a search begins, with the violations that were reported before the checkpoint
+   * from which it resumes. Unless the search stops at another violation, its result is the first of
+   * them, without a counterexample.
+   */
+  default void violationsRecovered(long count, Optional<ModelChecker.Violation> first) {}
+
+  /**
    * Called once when a search has ended with a verdict, before the postconditions are evaluated.
    *
    * @param counts the final counts, including the number of states that are left in the queue

@@ -80,7 +80,7 @@ final class BehaviourGraph {
   private final Random random = new Random(0);
   private @Nullable Node walkPosition;
   private @Nullable Throwable failure;
-  
+
   private long generated;
   private long distinct;
   private long outsideOfConstraints;
@@ -188,7 +188,7 @@ final class BehaviourGraph {
         edges.add(new Edge(target.key, step));
       }
     }
-    
+
     return edges;
   }
 
@@ -283,8 +283,6 @@ final class BehaviourGraph {
   private Node get(long key) {
     return Objects.requireNonNull(nodes.get(key));
   }
-
-  
 
   boolean isExhausted() {
     return queue.isEmpty();

@@ -46,8 +46,6 @@ public final class CounterexampleReview {
    */
   private static final int MAX_UNCONSTRAINED_STATES = 100_000;
 
-  
-
   static final int BYTES_PER_STATE = 4_000;
 
   /** Thrown if the search can neither find a behaviour nor show that there is none. */
@@ -100,7 +98,10 @@ public final class CounterexampleReview {
       throws SpecException {
     boolean isAboutRun =
         violation.kind() != Kind.ASSUMPTION && violation.kind() != Kind.POSTCONDITION;
-    List<Action> doubtful = isAboutRun ? MachineClosure.unprovenConjuncts(tool, run.isEmpty() ? null : run.getLast()) : List.of();
+    List<Action> doubtful =
+        isAboutRun
+            ? MachineClosure.unprovenConjuncts(tool, run.isEmpty() ? null : run.getLast())
+            : List.of();
     if (doubtful.isEmpty()) {
       return Optional.empty();
     }
@@ -207,8 +208,6 @@ public final class CounterexampleReview {
     labels.add(new Action[] {conjunct}, /* isNegated= */ false);
     return !labels.hasActions();
   }
-
-  
 
   /** Returns a behaviour that violates a safety property, or empty if there is none. */
   private Optional<Behaviour> search(BehaviourGraph graph, long limit) throws UndecidedException {

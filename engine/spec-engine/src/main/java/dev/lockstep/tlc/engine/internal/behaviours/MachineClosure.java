@@ -1,16 +1,16 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
-import org.jspecify.annotations.Nullable;
-import tlc2.tool.TLCState;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
+import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
@@ -36,7 +36,8 @@ public final class MachineClosure {
 
   private final @Nullable TLCState start;
 
-  private MachineClosure(Tool tool, @Nullable TLCState start) { this.start = start;
+  private MachineClosure(Tool tool, @Nullable TLCState start) {
+    this.start = start;
     this.tool = tool;
     this.comparison = new FormulaComparison(tool);
   }
@@ -47,11 +48,13 @@ public final class MachineClosure {
   }
 
   /**
- * Returns the temporal conjuncts that may rule out a finite run.
- *
- * @param last the last state of the run, or null to ask about all runs
- */
-static List<Action> unprovenConjuncts(Tool tool, @Nullable TLCState last) { return new MachineClosure(tool, last).unrecognized(); }
+   * Returns the temporal conjuncts that may rule out a finite run.
+   *
+   * @param last the last state of the run, or null to ask about all runs
+   */
+  static List<Action> unprovenConjuncts(Tool tool, @Nullable TLCState last) {
+    return new MachineClosure(tool, last).unrecognized();
+  }
 
   private List<Action> unrecognized() {
     return Arrays.stream(tool.getTemporals())
@@ -74,7 +77,8 @@ static List<Action> unprovenConjuncts(Tool tool, @Nullable TLCState last) { retu
     }
     return switch (formula.opcode()) {
       case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
-          isSubstitutionHarmless(formula.context()) && new SubactionProof(tool, comparison, formula, start).succeeds();
+          isSubstitutionHarmless(formula.context())
+              && new SubactionProof(tool, comparison, formula, start).succeeds();
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
           formula.operands().stream().allMatch(this::isFairness);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->

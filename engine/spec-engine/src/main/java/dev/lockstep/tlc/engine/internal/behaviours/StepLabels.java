@@ -117,8 +117,6 @@ final class StepLabels {
     return label;
   }
 
-  
-
   BitSet ofStep(BitSet ofState, TLCState from, TLCState to) {
     BitSet label = (BitSet) ofState.clone();
     for (Predicate predicate : onSteps) {

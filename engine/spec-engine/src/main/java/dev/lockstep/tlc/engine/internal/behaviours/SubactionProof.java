@@ -1,8 +1,5 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
-import tla2sany.semantic.SymbolNode;
-import tlc2.value.IValue;
-import tlc2.tool.TLCState;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.ArrayList;
@@ -12,10 +9,12 @@ import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
-import tlc2.tool.Action;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
+import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.LazyValue;
@@ -23,7 +22,8 @@ import tlc2.value.impl.Value;
 
 /**
  * Tries to prove that an action implies the next-state relation. It splits the action into facts,
- * and looks for a disjunct of the relation that follows from these facts. The disjunct may also assign variables that the fairness condition does not mention, such as a history variable.
+ * and looks for a disjunct of the relation that follows from these facts. The disjunct may also
+ * assign variables that the fairness condition does not mention, such as a history variable.
  */
 final class SubactionProof {
 
@@ -33,10 +33,12 @@ final class SubactionProof {
 
   private final Tool tool;
   private final FormulaComparison comparison;
-private final ContextualFormula fairness; private final @Nullable TLCState start; private final VariableUses variables;
+  private final ContextualFormula fairness;
+  private final @Nullable TLCState start;
+  private final VariableUses variables;
 
-/** The variables that the current disjunct assigns in addition to the action. */
-private final List<SymbolNode> assigned = new ArrayList<>();
+  /** The variables that the current disjunct assigns in addition to the action. */
+  private final List<SymbolNode> assigned = new ArrayList<>();
 
   /** The formulas that are true of each step of the action in the current case of the proof. */
   private final List<ContextualFormula> facts = new ArrayList<>();
@@ -44,17 +46,24 @@ private final List<SymbolNode> assigned = new ArrayList<>();
   private int steps;
 
   /**
- * Prepares the proof for the action of a fairness condition.
- *
- * @param start if not null, the proof covers only the states that are reachable from this one
- */
-SubactionProof(Tool tool, FormulaComparison comparison, ContextualFormula fairness, @Nullable TLCState start) {
-this.fairness = fairness; this.start = start; this.variables = new VariableUses(tool);
+   * Prepares the proof for the action of a fairness condition.
+   *
+   * @param start if not null, the proof covers only the states that are reachable from this one
+   */
+  SubactionProof(
+      Tool tool,
+      FormulaComparison comparison,
+      ContextualFormula fairness,
+      @Nullable TLCState start) {
+    this.fairness = fairness;
+    this.start = start;
+    this.variables = new VariableUses(tool);
     this.tool = tool;
     this.comparison = comparison;
   }
 
-  boolean succeeds() { return proves(fairness.operands().getLast(), 0);
+  boolean succeeds() {
+    return proves(fairness.operands().getLast(), 0);
   }
 
   private boolean proves(ContextualFormula action, int depth) {
@@ -140,18 +149,22 @@ this.fairness = fairness; this.start = start; this.variables = new VariableUses(
   }
 
   private boolean follows(ContextualFormula goal, List<Object> elements, int depth) {
-int before = assigned.size();
-if (followsByForm(goal, elements, depth) || assignsOtherVariables(goal)) { return true; }
-assigned.subList(before, assigned.size()).clear();
-return false;
-}
+    int before = assigned.size();
+    if (followsByForm(goal, elements, depth) || assignsOtherVariables(goal)) {
+      return true;
+    }
+    assigned.subList(before, assigned.size()).clear();
+    return false;
+  }
 
-private boolean assignsOtherVariables(ContextualFormula goal) {
-List<SymbolNode> targets = variables.assignedBy(goal);
-return targets.stream().noneMatch(one -> assigned.contains(one) || variables.mayMention(fairness, one)) && assigned.addAll(targets);
-}
+  private boolean assignsOtherVariables(ContextualFormula goal) {
+    List<SymbolNode> targets = variables.assignedBy(goal);
+    return targets.stream()
+            .noneMatch(one -> assigned.contains(one) || variables.mayMention(fairness, one))
+        && assigned.addAll(targets);
+  }
 
-private boolean followsByForm(ContextualFormula goal, List<Object> elements, int depth) {
+  private boolean followsByForm(ContextualFormula goal, List<Object> elements, int depth) {
     if (!tryConsumeStep(depth)) {
       return false;
     }
@@ -219,8 +232,11 @@ private boolean followsByForm(ContextualFormula goal, List<Object> elements, int
       return true;
     }
     try {
-      IValue fixed = start != null && variables.isFixed(set) ? tool.eval(set.node(), set.context(), start) : set.constant(tool);
-if (!(fixed instanceof Value constant)) {
+      IValue fixed =
+          start != null && variables.isFixed(set)
+              ? tool.eval(set.node(), set.context(), start)
+              : set.constant(tool);
+      if (!(fixed instanceof Value constant)) {
         return false;
       }
       return element instanceof Value value

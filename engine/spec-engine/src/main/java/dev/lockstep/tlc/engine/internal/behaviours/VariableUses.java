@@ -1,25 +1,25 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
+import dev.lockstep.tlc.engine.internal.ReachabilityWalk;
+import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.scoping.OperatorClosure;
-import tla2sany.semantic.LevelConstants;
+import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
+import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
-import tlc2.value.impl.LazyValue;
-import tlc2.util.Context;
-import tlc2.tool.impl.Tool;
-import tlc2.tool.ToolGlobals;
 import tlc2.tool.Action;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.List;
-import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
-import dev.lockstep.tlc.engine.internal.TlcNodes;
-import dev.lockstep.tlc.engine.internal.ReachabilityWalk;
-import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.LazyValue;
 
 /** Decides syntactically which variables a formula mentions, assigns or leaves unchanged. */
 final class VariableUses {
@@ -30,7 +30,9 @@ final class VariableUses {
   private final Tool tool;
   private int steps;
 
-  VariableUses(Tool tool) { this.tool = tool; }
+  VariableUses(Tool tool) {
+    this.tool = tool;
+  }
 
   /** Returns the next-state relation. */
   ContextualFormula next() {
@@ -39,19 +41,22 @@ final class VariableUses {
   }
 
   /**
-   * Returns the variables of a formula that only gives them values which the current state determines,
-   * and an empty list for any other formula.
+   * Returns the variables of a formula that only gives them values which the current state
+   * determines, and an empty list for any other formula.
    */
   List<SymbolNode> assignedBy(ContextualFormula formula) {
     List<SymbolNode> found = new ArrayList<>();
-    boolean onlyAssigns = switch (formula.opcode()) {
-      case ToolGlobals.OPCODE_unchanged -> addVariables(formula.operands().getFirst(), found);
-      case ToolGlobals.OPCODE_eq -> {
-        SymbolNode target = primedVariable(formula.operands().getFirst());
-        yield target != null && formula.operands().getLast().level(tool) < LevelConstants.ActionLevel && found.add(target);
-      }
-      default -> false;
-    };
+    boolean onlyAssigns =
+        switch (formula.opcode()) {
+          case ToolGlobals.OPCODE_unchanged -> addVariables(formula.operands().getFirst(), found);
+          case ToolGlobals.OPCODE_eq -> {
+            SymbolNode target = primedVariable(formula.operands().getFirst());
+            yield target != null
+                && formula.operands().getLast().level(tool) < LevelConstants.ActionLevel
+                && found.add(target);
+          }
+          default -> false;
+        };
     return onlyAssigns ? found : List.of();
   }
 
@@ -59,8 +64,10 @@ final class VariableUses {
   private boolean addVariables(ContextualFormula formula, List<SymbolNode> found) {
     SymbolNode variable = variable(formula);
     ContextualFormula tuple = unfolded(formula);
-    return variable != null ? found.add(variable)
-        : tuple.opcode() == ToolGlobals.OPCODE_tup && tuple.operands().stream().allMatch(item -> addVariables(item, found));
+    return variable != null
+        ? found.add(variable)
+        : tuple.opcode() == ToolGlobals.OPCODE_tup
+            && tuple.operands().stream().allMatch(item -> addVariables(item, found));
   }
 
   /** Returns false only if the value of a formula does not depend on the variable. */
@@ -68,25 +75,32 @@ final class VariableUses {
     ReachabilityWalk walk = new ReachabilityWalk();
     Set<Object> seen = TlcNodes.newIdentitySet();
     addWithArguments(formula, walk, seen);
-    walk.run((operator, at) -> {
-      seen.add(operator);
-      if (tool.lookup(operator, Context.Empty, false) instanceof OpDefNode meant) {
-        walk.add(meant.getBody());
-      } else if (operator instanceof OpDefNode definition) {
-        walk.add(definition.getBody());
-      }
-    });
+    walk.run(
+        (operator, at) -> {
+          seen.add(operator);
+          if (tool.lookup(operator, Context.Empty, false) instanceof OpDefNode meant) {
+            walk.add(meant.getBody());
+          } else if (operator instanceof OpDefNode definition) {
+            walk.add(definition.getBody());
+          }
+        });
     return seen.contains(variable);
   }
 
-  private static void addWithArguments(ContextualFormula formula, ReachabilityWalk walk, Set<Object> seen) {
+  private static void addWithArguments(
+      ContextualFormula formula, ReachabilityWalk walk, Set<Object> seen) {
     walk.add(formula.node());
-    for (Context at = formula.context(); at != Context.Empty && seen.add(at); at = TlcContexts.next(at)) {
+    for (Context at = formula.context();
+        at != Context.Empty && seen.add(at);
+        at = TlcContexts.next(at)) {
       if (TlcContexts.value(at) instanceof LazyValue argument) {
         addWithArguments(new ContextualFormula(argument.expr, argument.con), walk, seen);
       } else if (TlcContexts.value(at) instanceof OpDefNode operator) {
         walk.add(operator.getBody());
-      } else if (TlcContexts.value(at) instanceof OperatorClosure closure) { addWithArguments(new ContextualFormula(closure.operator().getBody(), closure.home()), walk, seen); }
+      } else if (TlcContexts.value(at) instanceof OperatorClosure closure) {
+        addWithArguments(
+            new ContextualFormula(closure.operator().getBody(), closure.home()), walk, seen);
+      }
     }
   }
 
@@ -99,12 +113,16 @@ final class VariableUses {
   }
 
   private boolean keeps(ContextualFormula formula, SymbolNode variable, boolean onlyDomain) {
-    if (++steps > MAX_STEPS) { return false; }
+    if (++steps > MAX_STEPS) {
+      return false;
+    }
     ContextualFormula action = unfolded(formula);
     Predicate<ContextualFormula> keeps = part -> keeps(part, variable, onlyDomain);
     return switch (action.opcode()) {
-      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> action.operands().stream().anyMatch(keeps);
-      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> action.operands().stream().allMatch(keeps);
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
+          action.operands().stream().anyMatch(keeps);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
+          action.operands().stream().allMatch(keeps);
       case ToolGlobals.OPCODE_ite -> action.operands().stream().skip(1).allMatch(keeps);
       case ToolGlobals.OPCODE_be -> keeps.test(ArbitraryElement.body(action));
       case ToolGlobals.OPCODE_unchanged -> assignedBy(action).contains(variable);
@@ -120,16 +138,22 @@ final class VariableUses {
 
   private @Nullable SymbolNode primedVariable(ContextualFormula formula) {
     ContextualFormula plain = unfolded(formula);
-    return plain.opcode() == ToolGlobals.OPCODE_prime ? variable(plain.operands().getFirst()) : null;
+    return plain.opcode() == ToolGlobals.OPCODE_prime
+        ? variable(plain.operands().getFirst())
+        : null;
   }
 
   private @Nullable SymbolNode variable(ContextualFormula formula) {
-    return unfolded(formula).node() instanceof OpApplNode use && use.getOperator().getKind() == ASTConstants.VariableDeclKind ? use.getOperator() : null;
+    return unfolded(formula).node() instanceof OpApplNode use
+            && use.getOperator().getKind() == ASTConstants.VariableDeclKind
+        ? use.getOperator()
+        : null;
   }
 
   /** Expands the definitions at the top of a formula, except for recursive ones. */
   private ContextualFormula unfolded(ContextualFormula formula) {
-    boolean isRecursive = formula.meaning(tool) instanceof OpDefNode called && called.getInRecursive();
+    boolean isRecursive =
+        formula.meaning(tool) instanceof OpDefNode called && called.getInRecursive();
     ContextualFormula inner = isRecursive ? null : formula.expanded(tool);
     return inner == null ? formula : unfolded(inner);
   }

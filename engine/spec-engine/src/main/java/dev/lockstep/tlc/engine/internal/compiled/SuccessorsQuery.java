@@ -28,7 +28,9 @@ final class SuccessorsQuery implements QueryDispatcher.Query<List<SpecStep>> {
 
   /**
    * The sum of the hashes of the targets that Lockstep's evaluator found, minus that of TLC's
-   * targets. It is 0 if both found the same targets. The hashes are mixed first, because they are sums themselves. */
+   * targets. It is 0 if both found the same targets. The hashes are mixed first, because they are
+   * sums themselves.
+   */
   private long balance;
 
   SuccessorsQuery(DualState from, NextRelation.Selection selection, Predicate<SpecState> accepts) {

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Search.Checkpoints;
 import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
@@ -52,6 +53,14 @@ final class CheckpointSession {
     Format(String number) {
       this.number = number;
     }
+
+    /**
+     * Returns the name in the manifest. A release that would ignore the violations does not know
+     * it.
+     */
+    private String nameWith(PassedViolations violations) {
+      return violations.isEmpty() ? number : number + " with violations";
+    }
   }
 
   /**
@@ -78,6 +87,7 @@ final class CheckpointSession {
   private volatile OptionalLong recovered = OptionalLong.empty();
   private volatile OptionalLong saved = OptionalLong.empty();
   private boolean isClosed;
+  private volatile PassedViolations passed = PassedViolations.NONE;
 
   private CheckpointSession(
       LoadedSpec spec, SpecSource source, Checkpoints plan, CheckpointFolder folder)
@@ -203,9 +213,10 @@ final class CheckpointSession {
 
   private void restore(SpecSource source) throws IOException {
     stored = folder.metadata();
+    passed = PassedViolations.read(stored);
     Format format =
         Stream.of(Format.values())
-            .filter(known -> known.number.equals(stored.get("format")))
+            .filter(known -> known.nameWith(passed).equals(stored.get("format")))
             .findAny()
             .orElseThrow(
                 () ->
@@ -227,6 +238,11 @@ final class CheckpointSession {
       throw new UnusableFolderException(
           "has a checkpoint of another model; what differs: %s. Recover with the model and the options of the first run, or begin anew"
               .formatted(String.join(", ", differences)));
+    }
+    if (!passed.isEmpty() && !CheckSettings.current().has(Flag.CONTINUE)) {
+      throw new UnusableFolderException(
+          "has a checkpoint of a search that went on after a violation: recover with tlc -continue,"
+              + " or begin anew to see the violation");
     }
     folder.restore();
     try (DataInputStream in = read(STRINGS_FILE)) {
@@ -250,6 +266,19 @@ final class CheckpointSession {
   /** Returns whether the check may run without checkpoints if the model does not allow them. */
   boolean isOptional() {
     return isOptional;
+  }
+
+  /** Returns the violations of the current search, including those before its resumption. */
+  PassedViolations passed() {
+    return passed;
+  }
+
+  /**
+   * Counts a violation after which the search continues. Only the searching thread may call this
+   * method.
+   */
+  void pass(Result result) {
+    passed = passed().plus(result);
   }
 
   /** Returns whether the directory has a checkpoint. */
@@ -294,6 +323,7 @@ final class CheckpointSession {
       if (hasCheckpoint()) {
         note("TLC begins the search anew, and its first checkpoint will replace the present one");
       }
+      passed = PassedViolations.NONE;
       recovered = OptionalLong.empty();
       try {
         folder.clearWorkingDirectory();
@@ -312,6 +342,7 @@ final class CheckpointSession {
   void commit(
       Format format,
       Map<String, ?> facts,
+      PassedViolations violations,
       Map<String, Long> lengths,
       byte @Nullable [] coverage,
       long distinct,
@@ -329,7 +360,8 @@ final class CheckpointSession {
     Map<String, String> metadata = new TreeMap<>();
     facts.forEach((name, value) -> metadata.put(name, String.valueOf(value)));
     digests.forEach((part, digest) -> metadata.put(PART_KEY_PREFIX + part, digest));
-    metadata.put("format", format.number);
+    violations.addTo(metadata);
+    metadata.put("format", format.nameWith(violations));
     metadata.put("distinct", String.valueOf(distinct));
     folder.commit(metadata, lengths);
     saved = OptionalLong.of(distinct);
@@ -436,6 +468,13 @@ final class CheckpointSession {
     note(
         "recovering %,d distinct states, with %d worker%s",
         storedNumber("distinct"), workers, workers == 1 ? "" : "s");
+    passed
+        .first()
+        .ifPresent(
+            first ->
+                note(
+                    "violations before the checkpoint: %,d, the first of %s",
+                    passed.count(), first.property()));
   }
 
   void noteSlowState() {

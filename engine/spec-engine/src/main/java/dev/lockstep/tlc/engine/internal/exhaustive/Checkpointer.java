@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tlc2.TLCGlobals;
 import tlc2.tool.ModelChecker;
@@ -41,6 +40,11 @@ final class Checkpointer {
    */
   private static final int EMPTY_TRACE_BYTES = 2 * Long.BYTES;
 
+  /** Work that must succeed before each checkpoint, while the workers are suspended. */
+  interface Preparation {
+    void run() throws SpecException;
+  }
+
   private record Counts(long initial, long generated, long distinct, int depth, int workers) {}
 
   private final CheckpointSession session;
@@ -52,7 +56,7 @@ final class Checkpointer {
   private volatile long lastCheckpointNanos;
   private volatile boolean requested;
   private volatile boolean writing;
-  private BooleanSupplier isSkipped = () -> false;
+  private Preparation preparation = () -> {};
 
   Checkpointer(
       LoadedSpec spec, CheckpointSession session, int wanted, Optional<ActionCoverage> coverage)
@@ -103,9 +107,8 @@ final class Checkpointer {
     return workers;
   }
 
-  /** Sets the condition under which a checkpoint that is due is not written. */
-  void skipIf(BooleanSupplier condition) {
-    isSkipped = condition;
+  void prepareWith(Preparation work) {
+    preparation = work;
   }
 
   boolean isRecovering() {
@@ -209,10 +212,10 @@ final class Checkpointer {
   void save(CancellableChecker checker, ILiveCheck liveness) {
     writing = true;
     try {
-      if (!isSkipped.getAsBoolean()) {
-        write(checker, liveness);
-      }
-    } catch (IOException e) {
+      preparation.run();
+      write(checker, liveness);
+    } catch (IOException | SpecException | RuntimeException e) {
+      // TLC throws an unchecked exception for a state whose level does not fit into a short.
       session.abandon(e, List.of(GRAPHS_FILE));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -243,6 +246,7 @@ final class Checkpointer {
             "generated", checker.getStatesGenerated(),
             "depth", checker.getProgress(),
             "workers", workers),
+        session.passed(),
         Map.of(),
         coverage.map(ActionCoverage::toBytes).orElse(null),
         checker.getDistinctStatesGenerated(),

@@ -313,11 +313,12 @@ final class CompiledCheckpointer implements SearchCheckpoints {
     facts.put(MILLIS, earlierTime().plusNanos(start - startNanos).toMillis());
     facts.put(NEXT_EARLY_CHECK, temporal == null ? 0 : temporal.schedule().nextCheck());
     byte[] counts = coverage.map(ActionCoverage::toBytes).orElse(null);
+    PassedViolations passed = session.passed();
     Thread.ofPlatform()
         .daemon()
         .stackSize(ThreadStacks.bytes())
         .name("lockstep-checkpoint")
-        .start(() -> write(snapshot, facts, counts, start));
+        .start(() -> write(snapshot, facts, passed, counts, start));
     isWriting = true;
     isDue = false;
     if (isStopping) {
@@ -331,12 +332,17 @@ final class CompiledCheckpointer implements SearchCheckpoints {
 
   /** Writes a checkpoint. A failure does not end the check. */
   private void write(
-      SearchSnapshot snapshot, Map<String, Object> facts, byte @Nullable [] counts, long start) {
+      SearchSnapshot snapshot,
+      Map<String, Object> facts,
+      PassedViolations passed,
+      byte @Nullable [] counts,
+      long start) {
     try (snapshot) {
       snapshot.write(directory());
       session.commit(
           Format.LOCKSTEP,
           facts,
+          passed,
           snapshot.logLengths(),
           counts,
           snapshot.progress().distinct(),

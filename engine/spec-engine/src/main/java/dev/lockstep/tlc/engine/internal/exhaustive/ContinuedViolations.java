@@ -4,6 +4,7 @@ import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
 import dev.lockstep.tlc.engine.internal.checking.MessageRecorder.ContinuedViolation;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
@@ -24,15 +25,24 @@ final class ContinuedViolations {
 
   private final FastTool tool;
   private final CounterexampleReporter counterexamples;
+  private final MessageRecorder recorder;
+  private final Consumer<Result> sink;
+  private int passedOn;
 
-  ContinuedViolations(FastTool tool, CounterexampleReporter counterexamples) {
+  ContinuedViolations(
+      FastTool tool,
+      CounterexampleReporter counterexamples,
+      MessageRecorder recorder,
+      Consumer<Result> sink) {
+    this.recorder = recorder;
+    this.sink = sink;
     this.tool = tool;
     this.counterexamples = counterexamples;
   }
 
-  /** Passes the result for each violation to {@code sink}, in TLC's order. */
-  void report(List<ContinuedViolation> reported, Progress counts, Consumer<Result> sink)
-      throws SpecException {
+  /** Passes the results that the sink has not got yet, in TLC's order. */
+  void reportNew(Progress counts) throws SpecException {
+    List<ContinuedViolation> reported = recorder.continued().stream().skip(passedOn).toList();
     Map<String, TLCState> initial = initialStates(reported);
     ViolatedProperties properties = new ViolatedProperties(tool);
     for (ContinuedViolation each : reported) {
@@ -46,6 +56,7 @@ final class ContinuedViolations {
         sink.accept(
             StepChecker.resultWithoutRun(
                 properties.fromMessage(each.violation()).orElseThrow(), counts));
+        passedOn++;
         continue;
       }
       String name = each.violation().name();
@@ -55,6 +66,7 @@ final class ContinuedViolations {
                   name, states.get(Math.max(0, states.size() - 2)), states.getLast())
               : properties.ofInvariant(name, states.getLast());
       sink.accept(counterexamples.violated(violation, run, counts));
+      passedOn++;
     }
   }
 

@@ -103,7 +103,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         extensions.checkpointer().map(Checkpointer::directory).orElse(metaDirectory);
     this.workers = extensions.checkpointer().map(Checkpointer::workers).orElse(workers);
     this.fingerprintBytes = fingerprintBytes;
-    this.searchRun = new SearchRun(spec, printed, this.workers);
+    this.searchRun = new SearchRun(spec, printed, session, this.workers);
   }
 
   LoadedSpec spec() {
@@ -157,7 +157,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     boolean decided = false;
     try {
       Result result = searchRun.conclude(decide());
-      decided = result.verdict() != Verdict.INCONCLUSIVE;
+      decided = result.verdict() != Verdict.INCONCLUSIVE && searchRun.hasEnded();
       return result;
     } finally {
       extensions.checkpointer().ifPresent(Checkpointer::end);
@@ -179,8 +179,12 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     TlcCompatibility.addListener(recorder);
     ToolIO.out = new TlcWarnings(spec.diagnostics()::warn);
     TlcExit.onExit(this::cancel);
-    // A search that resumed from a checkpoint after a violation would miss that violation.
-    extensions.checkpointer().ifPresent(each -> each.skipIf(() -> !recorder.continued().isEmpty()));
+    ContinuedViolations continued =
+        new ContinuedViolations(tool, counterexamples, recorder, searchRun::pass);
+    // A resumed search does not find these violations again, so they are reported first.
+    extensions
+        .checkpointer()
+        .ifPresent(each -> each.prepareWith(() -> reportDuringSearch(continued)));
     try {
       int code;
       Progress reduced = null;
@@ -207,8 +211,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         // From now on TLC evaluates only to explain the result, so discard what the spec prints.
         TlcCompatibility.redirectOutput(new PrintBuffer());
       }
-      new ContinuedViolations(tool, counterexamples)
-          .report(recorder.continued(), progress(), searchRun::pass);
+      continued.reportNew(progress());
       CancellableChecker checker = Objects.requireNonNull(activeChecker);
       if (hasLoopUnderSymmetry()) {
         return resultWithoutViolation().inconclusive("it was ended early");
@@ -231,6 +234,15 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
           .inconclusive(EvaluationFailure.FILE_FAILURE_PREFIX + e.getMessage());
     } catch (Exception e) {
       return failed(List.of(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private void reportDuringSearch(ContinuedViolations continued) throws SpecException {
+    TlcCompatibility.redirectOutput(new PrintBuffer());
+    try {
+      continued.reportNew(progress());
+    } finally {
+      TlcCompatibility.redirectOutput(printed);
     }
   }
 

@@ -42,6 +42,7 @@ public final class SearchRun extends RunningCheck implements SearchControl {
 
   private final LoadedSpec spec;
   private final PrintBuffer printed;
+  private final Optional<CheckpointSession> session;
   private final CheckSettings settings = CheckSettings.current();
   private volatile Supplier<Progress> counts = () -> new Progress(0, 0, 0, 1, false, Duration.ZERO);
   private volatile Runnable onExit = () -> {};
@@ -59,11 +60,14 @@ public final class SearchRun extends RunningCheck implements SearchControl {
   private volatile @Nullable Result firstPassed;
   private @Nullable Function<SearchOutcome.Violated, Result> confirmation;
   private boolean hasAnnouncedInitialStates;
+  private boolean hasEnded;
   private @Nullable Registers finalRegisters;
   private @Nullable Counterexample violatingRun;
 
-  SearchRun(LoadedSpec spec, PrintBuffer printed, int workers) {
+  SearchRun(
+      LoadedSpec spec, PrintBuffer printed, Optional<CheckpointSession> session, int workers) {
     super(spec.tool(), workers);
+    this.session = session;
     this.spec = spec;
     this.printed = printed;
   }
@@ -81,6 +85,11 @@ public final class SearchRun extends RunningCheck implements SearchControl {
     finalRegisters = null;
     violatingRun = null;
     announcedEarlier = Set.copyOf(announced);
+    PassedViolations earlier = session.map(CheckpointSession::passed).orElse(PassedViolations.NONE);
+    if (firstPassed == null && !earlier.isEmpty()) {
+      firstPassed = earlier.toResult(counts.get());
+    }
+    settings.listener().violationsRecovered(earlier.count(), earlier.first());
     start();
   }
 
@@ -120,6 +129,7 @@ public final class SearchRun extends RunningCheck implements SearchControl {
    * counterexample may not be the beginning of a behaviour.
    */
   void pass(Result result) {
+    session.ifPresent(open -> open.pass(result));
     boolean isViolated = result.verdict() == Verdict.VIOLATED;
     if (firstPassed == null || (isViolated && firstPassed.verdict() != Verdict.VIOLATED)) {
       firstPassed = result;
@@ -206,11 +216,20 @@ public final class SearchRun extends RunningCheck implements SearchControl {
       // TLC starts no workers for a model without a next-state relation.
       initialStatesComputed();
     }
-    if (found.verdict() != Verdict.INCONCLUSIVE) {
+    hasEnded = found.verdict() != Verdict.INCONCLUSIVE;
+    if (hasEnded) {
       settings.listener().searchEnded(counts.get(), found.verdict() == Verdict.VIOLATED);
     }
     Result result = withPostconditions(found);
     return result.verdict() == Verdict.VIOLATED ? result : firstPassed().orElse(result);
+  }
+
+  /**
+   * Returns whether the search has ended with a verdict. A search that is stopped after it has
+   * passed a violation has a verdict too, but has not ended.
+   */
+  boolean hasEnded() {
+    return hasEnded;
   }
 
   private Result withPostconditions(Result found) throws SpecException {

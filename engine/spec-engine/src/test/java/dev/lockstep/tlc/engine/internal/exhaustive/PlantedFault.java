@@ -50,7 +50,7 @@ public final class PlantedFault {
             spec,
             new DeferredDefinitions(),
             printed,
-            new SearchRun(spec, printed, 1),
+            new SearchRun(spec, printed, Optional.empty(), 1),
             new SearchRecorder(spec, Optional.empty()),
             directory,
             1,
