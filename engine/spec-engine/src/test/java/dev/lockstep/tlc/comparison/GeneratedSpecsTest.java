@@ -34,10 +34,7 @@ class GeneratedSpecsTest {
       throws Exception {
     ComparisonResults findings =
         SeededComparisonRunner.compare(
-            "rare-faults",
-            RareFaultSpec.COMBINATIONS,
-            folder,
-            GeneratedSpecsTest::compareRareFault);
+            "rare-faults", 8, folder, GeneratedSpecsTest::compareRareFault);
 
     assertThat(findings.shareOf("HOLDS")).isZero();
     if (!SeededComparisonRunner.isReplay()) {
@@ -48,7 +45,10 @@ class GeneratedSpecsTest {
   private static void compareRareFault(long seed, Path folder, ComparisonResults findings)
       throws Exception {
     SpecSource source = RareFaultSpec.write(seed, folder);
-    findings.recordAgreement(ComparableOutcome.assertSameAsTlc(source, Engine.LOCKSTEP).verdict());
+    OutcomeWithFallback answer = ComparableOutcome.check(source, Engine.AUTO, 1);
+    assertThat(answer.outcome().verdict()).isEqualTo(RareFaultSpec.outcome(seed));
+    assertThat(answer.fallback()).isEmpty();
+    findings.recordAgreement(answer.outcome().verdict());
   }
 
   private static void compare(long seed, Path folder, ComparisonResults findings) throws Exception {

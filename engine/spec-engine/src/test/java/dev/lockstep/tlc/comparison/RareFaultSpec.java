@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.comparison;
 
+import static dev.lockstep.tlc.comparison.ComparableOutcome.ERROR;
+
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
@@ -30,59 +32,63 @@ final class RareFaultSpec {
               "[a |-> {}, b |-> {0}]",
               "[a |-> {0}, b |-> {}]", "Cardinality({e \\in v.a : e \\notin v.b})"));
 
-  /** The action of the rare step, and the invariant. */
-  private record Fault(String action, String invariant) {}
+  /** The action of the rare step, the invariant, and the outcome that a check must have. */
+  private record Fault(String action, String invariant, String outcome) {}
 
   private static final List<Fault> FAULTS =
       List.of(
-          new Fault("Plain", "Passes(open, table[t])"),
-          new Fault("Count /\\ s' = Similar", "n = 0"),
-          new Fault("s' = Similar /\\ Count", "n = 0"),
-          new Fault("s' = Similar /\\ n' = n", "Passes(open, CASE s = Usual -> s)"));
-
-  /** The number of consecutive seeds that combine each subject with each fault. */
-  static final int COMBINATIONS = SUBJECTS.size() * FAULTS.size();
-
-  private static final String MODULE =
-      """
-      ---- MODULE Generated ----
-      EXTENDS Integers, FiniteSets
-      VARIABLES t, s, n, open, table
-      Rare == %d
-      Last == Rare + %d
-      Usual == %s
-      Similar == %s
-      Measure(v) == %s
-      Passes(isOpen, v) == isOpen => %s
-      Count == n' = Measure(s')
-      Plain == s' = Usual /\\ Count
-      Init == t = 0 /\\ s = Usual /\\ n = 0 /\\ open = TRUE /\\ table = [i \\in (0..Last) \\ {Rare} |-> Usual]
-      Tick == t' = (t + 1) %% Last /\\ UNCHANGED <<open, table>>
-      Next == (Tick /\\ Plain) \\/ (t = Rare /\\ Tick /\\ %s)
-      Invariant == %s
-      ====
-      """;
+          new Fault("Plain", "Passes(open, table[t])", ERROR),
+          new Fault("Count /\\ s' = Similar", "n = 0", ERROR),
+          new Fault("s' = Similar /\\ Count", "n = 0", "VIOLATED"),
+          new Fault("s' = Similar /\\ n' = n", "Passes(open, CASE s = Usual -> s)", ERROR));
 
   private static final List<String> TESTS =
       List.of("Measure(v) = 0", "\\A k \\in 1..2 : Measure(v) < k", "Measure(v) + n = n");
 
   private RareFaultSpec() {}
 
+  /** Returns the verdict that the model of a seed must get. */
+  static String outcome(long seed) {
+    return fault(seed).outcome();
+  }
+
+  private static Fault fault(long seed) {
+    return FAULTS.get(Math.floorMod(seed, FAULTS.size()));
+  }
+
   static SpecSource write(long seed, Path folder) throws IOException, SpecException {
     Random random = SeededComparisonRunner.random(seed);
-    int combination = Math.floorMod(seed, COMBINATIONS);
-    Subject subject = SUBJECTS.get(combination % SUBJECTS.size());
-    Fault fault = FAULTS.get(combination / SUBJECTS.size());
+    // Consecutive seeds try all faults with one subject, and then go on to the next subject.
+    Subject subject = SUBJECTS.get(Math.floorMod((seed - 1) / FAULTS.size(), SUBJECTS.size()));
+    Fault fault = fault(seed);
     String module =
-        MODULE.formatted(
-            210 + random.nextInt(60),
-            2 + random.nextInt(100),
-            subject.usual(),
-            subject.similar(),
-            subject.measure(),
-            TESTS.get(random.nextInt(TESTS.size())),
-            fault.action(),
-            fault.invariant());
+        """
+        ---- MODULE Generated ----
+        EXTENDS Integers, FiniteSets
+        VARIABLES t, s, n, open, table
+        Rare == %d
+        Last == Rare + %d
+        Usual == %s
+        Similar == %s
+        Measure(v) == %s
+        Passes(isOpen, v) == isOpen => %s
+        Count == n' = Measure(s')
+        Plain == s' = Usual /\\ Count
+        Init == t = 0 /\\ s = Usual /\\ n = 0 /\\ open = TRUE /\\ table = [i \\in (0..Last) \\ {Rare} |-> Usual]
+        Tick == t' = (t + 1) %% Last /\\ UNCHANGED <<open, table>>
+        Next == (Tick /\\ Plain) \\/ (t = Rare /\\ Tick /\\ %s)
+        Invariant == %s
+        ====
+        """
+            .formatted(
+                210 + random.nextInt(60),
+                2 + random.nextInt(100),
+                subject.usual(),
+                subject.similar(),
+                subject.measure(),
+                TESTS.get(random.nextInt(TESTS.size())),
+                fault.action(),
+                fault.invariant());
     return SpecSource.ofFiles(
         Files.writeString(folder.resolve("Generated.tla"), module),
         Files.writeString(
