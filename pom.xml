@@ -186,11 +186,12 @@
 
     <!--
       Error Prone and NullAway take twice as long as the compiler, so only the profiles ci and long turn them on. In other
-      builds, lint.option is a compiler option that has no effect.
+      builds, lint.option is a compiler option that has no effect. The check InvalidBlockTag is off because it rejects the
+      standard tag @hidden. The option -Xdoclint checks the tags of the API.
     -->
     <lint.option>-implicit:class</lint.option>
     <lint.phase>none</lint.phase>
-    <lint.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</lint.errorprone>
+    <lint.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:DoNotCallSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Mixin,picocli.CommandLine.Parameters,picocli.CommandLine.Spec -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</lint.errorprone>
 
     <!--
       The profiles ci and long check the formatting of Java files, and `mvn -q -N verify -Dformat` corrects it
