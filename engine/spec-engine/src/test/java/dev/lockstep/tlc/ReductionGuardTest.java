@@ -64,6 +64,8 @@ class ReductionGuardTest {
       Grow == past' = Append(past, n) /\\ UNCHANGED <<in, n>>
       Spill == Grow /\\ Assert(Len(past) < 3, "Overflow when computing a buffer overflow")
       Double == past' = <<IF past = <<>> THEN 1 ELSE 2 * past[1]>> /\\ UNCHANGED <<in, n>>
+      Rare == Log \\/ (Len(past) = 1000000 /\\ n' = 1 /\\ UNCHANGED <<past, in>>)
+      Elect == Count \\/ (n = 24000 /\\ in' = {CHOOSE x \\in Node \\ in : TRUE} /\\ UNCHANGED <<past, n>>)
       Modest == Assert(Len(past) < 400, "a property of all pairs would take long now")
       """;
 
@@ -121,6 +123,10 @@ class ReductionGuardTest {
 
   static Stream<Arguments> differences() {
     return onEngines(
+        "INIT Init NEXT Rare VIEW Visible",
+        "the VIEW leaves out past: an action reads it at Club.tla:",
+        "INIT Init NEXT Elect SYMMETRY All CHECK_DEADLOCK FALSE",
+        "the CHOOSE at Club.tla:",
         "INIT BossFirst NEXT Move SYMMETRY All",
         "SYMMETRY does not preserve the initial states",
         "INIT Init NEXT Favour SYMMETRY All",

@@ -38,7 +38,10 @@ public final class LoopUnderView {
       Progress counts,
       BooleanSupplier isCancelled) {
     return reasonForDoubt(spec, property, run, loop)
-        .map(doubt -> new TemporalViewReview(spec, counts, isCancelled).afterDoubtfulLoop(doubt));
+        .map(
+            doubt ->
+                new TemporalViewReview(spec, new StaticAnalysis(spec), counts, isCancelled)
+                    .afterDoubtfulLoop(doubt));
   }
 
   /**
@@ -50,11 +53,11 @@ public final class LoopUnderView {
    */
   public static Optional<String> reasonForDoubt(
       LoadedSpec spec, String property, List<TLCState> run, int loop) {
-    HiddenVariables variables = new HiddenVariables(spec.tool());
-    Set<String> hidden = variables.readBy(property);
+    StaticAnalysis analysis = new StaticAnalysis(spec);
+    Set<String> hidden = analysis.omitted(analysis.readByProperty(property));
     // A view that makes a growing value finite leaves no loop that closes exactly. Such a view
     // mentions the variable, and its counterexamples stand, with a warning.
-    hidden.addAll(variables.among(TemporalViewReview.doubtfulGuardVariables(spec)));
+    hidden.addAll(analysis.omitted(TemporalViewReview.doubtfulGuardVariables(spec, analysis)));
     if (hidden.isEmpty() || (!run.isEmpty() && isCounterexampleWithoutView(spec, run, loop))) {
       return Optional.empty();
     }

@@ -38,7 +38,8 @@ import tlc2.util.IdThread;
  * VIEW, the search treats several states as equivalent and explores only one of them. For such a
  * model, this class first evaluates a sample of the skipped states. If a sampled state violates a
  * property, that violation becomes the result. Any other difference between states that were
- * treated as equivalent is reported as a warning.
+ * treated as equivalent is reported as a warning. Unless the sample is complete, so is every doubt
+ * of the {@link StaticAnalysis}.
  */
 public final class ReductionGuard {
 
@@ -48,6 +49,7 @@ public final class ReductionGuard {
   private final FastTool tool;
   private final Progress counts;
   private final BooleanSupplier cancelled;
+  private final StaticAnalysis analysis;
   private final TemporalViewReview viewReview;
   private final boolean hasView;
   private final boolean hasSymmetry;
@@ -62,7 +64,8 @@ public final class ReductionGuard {
     this.tool = spec.tool();
     this.counts = counts;
     this.cancelled = cancelled;
-    this.viewReview = new TemporalViewReview(spec, counts, cancelled);
+    this.analysis = new StaticAnalysis(spec);
+    this.viewReview = new TemporalViewReview(spec, analysis, counts, cancelled);
     this.hasView = tool.getViewSpec() != null;
     this.hasSymmetry = ModelReductions.permutations(tool).length > 0;
   }
@@ -107,7 +110,9 @@ public final class ReductionGuard {
     Optional<SideEffects.Use> use =
         effects.writes().or(effects::readsOtherThanLevel).or(effects::draws).or(effects::files);
     if (use.isPresent()) {
-      warnUntested("the spec uses " + use.get().name());
+      if (!analysis.warnings().isEmpty()) {
+        warnUntested("the spec uses " + use.get().name());
+      }
       return withoutSample(holds);
     }
     try {
@@ -128,8 +133,7 @@ public final class ReductionGuard {
   private <S> Optional<Result> sample(StateSpace<S> space) {
     StateComparison<S> comparison =
         new StateComparison<>(space, hasView, tool.getModelConfig().getCheckDeadlock(), cancelled);
-    ReductionWarnings warnings = new ReductionWarnings(spec);
-    int usualDepth = warnings.readsHiddenVariables() ? counts.depth() : Integer.MAX_VALUE;
+    int usualDepth = analysis.propertiesReadOmittedVariables() ? counts.depth() : Integer.MAX_VALUE;
     ReductionSampler<S> sampler = new ReductionSampler<>(space, comparison, hasView, usualDepth);
     sampler.run(counts.generated());
     Optional<FaultyRun<S>> suspect = sampler.faultyRun();
@@ -140,7 +144,11 @@ public final class ReductionGuard {
     }
     Optional<Result> temporal = reviewed(viewReview.afterSample(comparison, sampler.isComplete()));
     comparison.difference().ifPresent(difference -> warn(space, difference));
-    warnings.warn(sampler.isComplete() || viewReview.hasCheckedAllStates());
+    if (!sampler.isComplete()
+        && !viewReview.hasCheckedAllStates()
+        && temporal.flatMap(found -> found.violation()).isEmpty()) {
+      analysis.warnings().forEach(this::warn);
+    }
     return temporal;
   }
 
@@ -225,7 +233,7 @@ public final class ReductionGuard {
     if (hasView && !tool.livenessIsTrue()) {
       warn("temporal properties were checked up to the VIEW: it can hide violations of them");
     }
-    new ReductionWarnings(spec).warn(/* isEveryStateChecked= */ false);
+    analysis.warnings().forEach(this::warn);
   }
 
   private void warn(String warning) {

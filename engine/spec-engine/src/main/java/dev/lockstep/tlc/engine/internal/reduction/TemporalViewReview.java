@@ -31,14 +31,17 @@ final class TemporalViewReview {
   private static final String UNLIKE_STATES = "the states that the VIEW merges do not behave alike";
 
   private final LoadedSpec spec;
+  private final StaticAnalysis analysis;
   private final Progress counts;
   private final BooleanSupplier cancelled;
 
   /** The counts of the search without the view, if that search has been complete. */
   private Optional<Progress> completeCounts = Optional.empty();
 
-  TemporalViewReview(LoadedSpec spec, Progress counts, BooleanSupplier cancelled) {
+  TemporalViewReview(
+      LoadedSpec spec, StaticAnalysis analysis, Progress counts, BooleanSupplier cancelled) {
     this.spec = spec;
+    this.analysis = analysis;
     this.counts = counts;
     this.cancelled = cancelled;
   }
@@ -47,14 +50,12 @@ final class TemporalViewReview {
    * Returns the variables whose hidden parts can influence the steps. A spec that reads a log or
    * the statistics of the search is exempt, because a trace spec relies on its view.
    */
-  static Set<String> doubtfulGuardVariables(LoadedSpec spec) {
+  static Set<String> doubtfulGuardVariables(LoadedSpec spec, StaticAnalysis analysis) {
     if (spec.tool().getViewSpec() == null || trustsView()) {
       return Set.of();
     }
     SideEffects effects = SideEffects.withTemporalFormulas(spec);
-    return effects.reads().or(effects::files).isPresent()
-        ? Set.of()
-        : ViewDependence.of(spec.tool()).ofSteps();
+    return effects.reads().or(effects::files).isPresent() ? Set.of() : analysis.readBySteps();
   }
 
   /**
@@ -62,9 +63,8 @@ final class TemporalViewReview {
    * variables that it does not mention count.
    */
   private Set<String> doubtfulPropertyVariables(String property) {
-    return trustsView()
-        ? new HiddenVariables(spec.tool()).readBy(property)
-        : ViewDependence.of(spec.tool()).ofProperty(property);
+    Set<String> variables = analysis.readByProperty(property);
+    return trustsView() ? analysis.omitted(variables) : variables;
   }
 
   /** Reviews a model of which no sample could be evaluated. */
@@ -132,7 +132,7 @@ final class TemporalViewReview {
         return read;
       }
     }
-    return reads("an action or a fairness condition", doubtfulGuardVariables(spec));
+    return reads("an action or a fairness condition", doubtfulGuardVariables(spec, analysis));
   }
 
   private static Optional<String> reads(String reader, Set<String> variables) {

@@ -1,105 +1,166 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
+import dev.lockstep.tlc.engine.internal.reduction.Expression.Kind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of the variables whose values can be recovered from the value of a VIEW. */
 final class VisibleParts {
 
-  /**
-   * A variable or a part of it, such as {@code log[i].term} or {@code Len(log)}.
-   *
-   * @param selectors the variable's name, followed by field names, {@link #ANY} and {@link #SIZE}
-   */
-  record Part(List<String> selectors) {
-
-    /** The selector for an argument of a function that is not a literal string. */
-    static final String ANY = "[]";
-
-    /** The selector for the domain or the length of a function. */
-    static final String SIZE = "#";
-
-    static Part of(String variable) {
-      return new Part(List.of(variable));
-    }
-
-    String variable() {
-      return selectors.getFirst();
-    }
-
-    Part select(String selector) {
-      return new Part(Stream.concat(selectors.stream(), Stream.of(selector)).toList());
-    }
-
-    private boolean contains(Part other) {
-      return selectors.size() <= other.selectors.size()
-          && IntStream.range(0, selectors.size())
-              .allMatch(i -> includes(selectors.get(i), other.selectors.get(i)));
-    }
-
-    private boolean mayOverlap(Part other) {
-      return IntStream.range(0, Math.min(selectors.size(), other.selectors.size()))
-          .allMatch(
-              i ->
-                  includes(selectors.get(i), other.selectors.get(i))
-                      || includes(other.selectors.get(i), selectors.get(i)));
-    }
-
-    private static boolean includes(String selector, String other) {
-      return selector.equals(other) || (selector.equals(ANY) && !other.equals(SIZE));
+  /** A variable or a part of it, such as {@code log[i].term} or {@code Len(log)}. */
+  private record Part(String variable, List<Selector> path) {
+    Part select(Selector selector) {
+      return new Part(variable, Stream.concat(path.stream(), Stream.of(selector)).toList());
     }
   }
 
-  /** A part that the view shows, apart from those that an {@code EXCEPT} overwrites. */
-  private record Shown(Part part, List<Part> overwritten) {}
+  private final ModelFormulas model;
+  private final Map<String, Set<List<Selector>>> paths = new HashMap<>();
 
-  private final List<Shown> shown = new ArrayList<>();
+  /** The components of the view that are not parts of variables, such as {@code x - y}. */
+  private final List<Expression> summaries = new ArrayList<>();
 
-  /** The variables that the view uses in another way, as in {@code x % 2}. */
-  private final Set<String> summarised = new HashSet<>();
+  private final Set<Expression> uncertainFunctions = new LinkedHashSet<>();
 
-  void add(Part part, List<Part> overwritten) {
-    shown.add(new Shown(part, overwritten));
+  VisibleParts(ModelFormulas model) {
+    this.model = model;
+    add(model.view(), List.of());
   }
 
-  void addSummarised(String variable) {
-    summarised.add(variable);
+  /** Returns the paths to the visible parts of a variable. */
+  Set<List<Selector>> of(String variable) {
+    return paths.getOrDefault(variable, Set.of());
   }
 
-  boolean areSummarised(Set<String> variables) {
-    return summarised.containsAll(variables);
+  boolean shows(String variable, List<Selector> path) {
+    for (List<Selector> shown : of(variable)) {
+      if (shown.size() <= path.size()
+          && IntStream.range(0, shown.size()).allMatch(i -> shown.get(i).includes(path.get(i)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
-  /** Returns whether the view determines the whole value of a part. */
-  boolean isVisible(Part part) {
-    return shown.stream()
-        .anyMatch(
-            each ->
-                (each.part().contains(part) || isDomainOf(part, each.part()))
-                    && each.overwritten().stream().noneMatch(part::mayOverlap));
+  boolean showsAllOf(String variable) {
+    return of(variable).contains(List.<Selector>of());
+  }
+
+  boolean isSummary(Expression expression) {
+    return summaries.stream().anyMatch(expression::isSameWithoutPrimes);
   }
 
   /**
-   * Returns whether {@code part} is the domain of a function of which the view shows each value.
+   * Returns each {@code f} in a component {@code [i \in S |-> f[i]]} whose domain may be larger
+   * than {@code S}. The other methods assume that it is not.
    */
-  private static boolean isDomainOf(Part part, Part value) {
-    int last = part.selectors().size() - 1;
-    return part.selectors().get(last).equals(Part.SIZE)
-        && new Part(part.selectors().subList(0, last)).select(Part.ANY).contains(value)
-        && value.selectors().get(last).equals(Part.ANY);
+  Set<Expression> uncertainFunctions() {
+    return uncertainFunctions;
   }
 
-  /** Returns whether a part has no influence on the value of the view. */
-  boolean isHidden(Part part) {
-    return !summarised.contains(part.variable())
-        && shown.stream()
-            .allMatch(
-                each ->
-                    !each.part().mayOverlap(part)
-                        || each.overwritten().stream().anyMatch(gap -> gap.contains(part)));
+  /** Adds a component that lies within the functions that bind {@code indices}. */
+  private void add(Expression component, List<Expression> indices) {
+    Part part = partOf(component, indices);
+    if (part != null) {
+      add(part);
+    } else if (isTuple(component) || component.is(Kind.RECORD)) {
+      component.operands().forEach(operand -> add(operand, indices));
+    } else {
+      summaries.add(component);
+      if (component.is(Kind.FUNCTION)) {
+        add(
+            component.last(),
+            Stream.concat(indices.stream(), component.boundNames().stream()).toList());
+      } else if (component.is(Kind.EXCEPT)) {
+        addExcept(component, indices);
+      }
+    }
+  }
+
+  private void add(Part part) {
+    paths.computeIfAbsent(part.variable(), variable -> new LinkedHashSet<>()).add(part.path());
+    for (int i = 0; i < part.path().size(); i++) {
+      if (part.path().get(i) instanceof Selector.OtherKeys) {
+        add(new Part(part.variable(), part.path().subList(0, i)).select(new Selector.Domain()));
+      }
+    }
+  }
+
+  private static boolean isTuple(Expression component) {
+    return component.is(Kind.TUPLE)
+        || (component.applies("\\o") && isTuple(component.first()) && isTuple(component.last()));
+  }
+
+  private void addExcept(Expression component, List<Expression> indices) {
+    Set<String> overwritten = new HashSet<>();
+    Expression base = component;
+    for (; base.is(Kind.EXCEPT); base = base.first()) {
+      String key = base.operand(1).literal();
+      if (key == null) {
+        return;
+      } else if (overwritten.add(key)) {
+        add(base.last(), indices);
+      }
+    }
+    Part part = partOf(base, indices);
+    if (part != null) {
+      add(part.select(new Selector.OtherKeys(overwritten)));
+    }
+  }
+
+  /** Returns the part that an expression selects if it uses each index once, or else null. */
+  private @Nullable Part partOf(Expression selection, List<Expression> indices) {
+    if (selection.is(Kind.VARIABLE)) {
+      return indices.isEmpty() ? new Part(selection.name(), List.of()) : null;
+    }
+    Selector selector = Selector.appliedBy(selection);
+    List<Expression> unused = new ArrayList<>(indices);
+    boolean isIndexed = selector instanceof Selector.OtherKeys;
+    if (selector == null || (isIndexed && !unused.remove(selection.last()))) {
+      return null;
+    }
+    Part whole = partOf(selection.first(), unused);
+    if (whole != null && isIndexed && !isDomain(selection.last().first(), selection.first())) {
+      uncertainFunctions.add(selection.first());
+    }
+    return whole == null ? null : whole.select(selector);
+  }
+
+  private boolean isDomain(Expression set, Expression function) {
+    if (set.is(Kind.DOMAIN) && set.first().isSame(function)) {
+      return true;
+    } else if (set.applies("..")
+        && set.first().isNumber(low -> low == 1)
+        && set.last().applies("Len")) {
+      return set.last().first().isSame(function);
+    }
+    return function.is(Kind.VARIABLE)
+        && set.variables().isEmpty()
+        && model.allAssignments(
+            function.name(),
+            assignment ->
+                assignment.is(Kind.EQUAL)
+                    ? keepsDomain(assignment.last(), function.name(), set)
+                    : assignment.last().is(Kind.FUNCTION_SET)
+                        && assignment.last().first().isSame(set));
+  }
+
+  /** Returns whether the new value of a variable has the domain {@code set} if the old one has. */
+  private static boolean keepsDomain(Expression value, String variable, Expression set) {
+    return switch (value.kind()) {
+      case EXCEPT -> keepsDomain(value.first(), variable, set);
+      case IF ->
+          keepsDomain(value.operand(1), variable, set) && keepsDomain(value.last(), variable, set);
+      case FUNCTION -> value.boundNames().size() == 1 && value.first().first().isSame(set);
+      default -> value.isVariable(variable);
+    };
   }
 }

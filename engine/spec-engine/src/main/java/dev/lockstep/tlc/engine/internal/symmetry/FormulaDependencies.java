@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.symmetry;
 
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -8,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.AtNode;
@@ -26,6 +27,9 @@ import tla2sany.semantic.StringNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
+import tlc2.module.Integers;
+import tlc2.module.Naturals;
+import tlc2.module.Strings;
 import tlc2.tool.BuiltInOPs;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
@@ -38,8 +42,14 @@ import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.OpRcdValue;
 import tlc2.value.impl.OpValue;
 import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.SetCupValue;
+import tlc2.value.impl.SetDiffValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetOfFcnsValue;
+import tlc2.value.impl.SetOfRcdsValue;
+import tlc2.value.impl.SetOfTuplesValue;
 import tlc2.value.impl.StringValue;
+import tlc2.value.impl.SubsetValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.UserValue;
 import tlc2.value.impl.Value;
@@ -58,14 +68,14 @@ import tlc2.value.impl.Value;
  * matters, not the operators in the definition. So {@code Leader == CHOOSE n \in Node : TRUE}
  * distinguishes one node, and leaves the others interchangeable.
  */
-final class FormulaDependencies {
+public final class FormulaDependencies {
 
   private final FastTool tool;
   private final TlcValues values;
   private final Set<SymbolNode> visited = new HashSet<>();
   private final Set<SymbolNode> visitedInValue = new HashSet<>();
   private final List<TlaValue> constants = new ArrayList<>();
-  private final Map<String, TlaValue> definitions = new TreeMap<>();
+
   private final Set<String> literals = new TreeSet<>();
   private @Nullable String obstacle;
   private @Nullable String stringOperator;
@@ -81,9 +91,41 @@ final class FormulaDependencies {
     return constants;
   }
 
-  /** Returns those of the {@link #constants} that are the values of definitions, by name. */
-  Map<String, TlaValue> definitions() {
-    return definitions;
+  /**
+   * Returns finite values such that every renaming that preserves them also preserves a constant,
+   * or empty if none are known. For a constant that can be enumerated, that is its own value.
+   */
+  public static Optional<List<TlaValue>> sourcesOf(
+      LoadedSpec spec, Value constant, @Nullable SymbolNode name) {
+    FormulaDependencies found = new FormulaDependencies(spec.tool(), spec.values());
+    if (found.addParts(constant)) {
+      return Optional.of(found.constants);
+    } else if (name == null) {
+      return Optional.empty();
+    }
+    found.constants.clear();
+    found.apply(name, name, false);
+    return found.obstacle == null ? Optional.of(found.constants) : Optional.empty();
+  }
+
+  /** Records a value, or else the sets from which it is built, and returns whether that worked. */
+  private boolean addParts(Value value) {
+    Optional<TlaValue> listed = enumerated(value);
+    listed.ifPresent(constants::add);
+    return listed.isPresent()
+        || switch (value) {
+          case SetOfRcdsValue records -> Stream.of(records.values).allMatch(this::addParts);
+          case SetOfTuplesValue product -> Stream.of(product.sets).allMatch(this::addParts);
+          case SetOfFcnsValue functions -> addParts(functions.domain) && addParts(functions.range);
+          case SetCupValue union -> addParts(union.set1) && addParts(union.set2);
+          case SetDiffValue difference -> addParts(difference.set1) && addParts(difference.set2);
+          case SubsetValue subsets -> addParts(subsets.set);
+          case UserValue infinite ->
+              infinite.userObj instanceof Naturals
+                  || infinite.userObj instanceof Integers
+                  || infinite.userObj instanceof Strings;
+          default -> false;
+        };
   }
 
   /** Returns the string literals in the formulas, including field names. */
@@ -256,7 +298,7 @@ final class FormulaDependencies {
 
   /** Examines an operator that is implemented in Java. */
   private void visitJavaOperator(SymbolNode operator, SemanticNode site, boolean inValue) {
-    if (isReplaced(operator)) {
+    if (isReplaced(tool, operator)) {
       followReplacement(operator, site, inValue);
       return;
     }
@@ -293,13 +335,11 @@ final class FormulaDependencies {
     Optional<TlaValue> listed = enumerated(value);
     if (listed.isPresent()) {
       constants.add(listed.get());
-      if (operator instanceof OpDefNode) {
-        definitions.put(operator.getName().toString(), listed.get());
-      }
+
       walkText(operator, true);
     } else if (isOverriddenInJava(operator)) {
       visitJavaOperator(operator, operator, false);
-    } else if (operator instanceof OpDefNode && !isReplaced(operator)) {
+    } else if (operator instanceof OpDefNode && !isReplaced(tool, operator)) {
       walkText(operator, false);
     } else {
       followReplacement(operator, operator, false);
@@ -317,13 +357,13 @@ final class FormulaDependencies {
   }
 
   /** Returns whether the configuration may replace a name with a definition, in any module. */
-  private boolean isReplaced(SymbolNode operator) {
+  public static boolean isReplaced(FastTool tool, SymbolNode operator) {
     return tool.getModelConfig().getOverrides().containsKey(operator.getName().toString())
         || tool.getModelConfig().getOverrides().containsKey(sourceName(operator))
-        || isReplacedInModule(operator);
+        || isReplacedInModule(tool, operator);
   }
 
-  private boolean isReplacedInModule(SymbolNode operator) {
+  private static boolean isReplacedInModule(FastTool tool, SymbolNode operator) {
     Map<?, ?> byModule = tool.getModelConfig().getModOverrides();
     return byModule.values().stream()
         .anyMatch(replaced -> ((Map<?, ?>) replaced).containsKey(sourceName(operator)));
@@ -344,7 +384,7 @@ final class FormulaDependencies {
     String replacement = tool.getModelConfig().getOverrides().get(name);
     OpDefNode definition =
         replacement == null ? null : tool.getSpecProcessor().getRootModule().getOpDef(replacement);
-    if (definition == null || isReplacedInModule(operator) || isReplaced(definition)) {
+    if (definition == null || isReplacedInModule(tool, operator) || isReplaced(tool, definition)) {
       recordObstacle(name + ", which the configuration replaces, at " + location(site));
     } else {
       resolve(definition, site, inValue);

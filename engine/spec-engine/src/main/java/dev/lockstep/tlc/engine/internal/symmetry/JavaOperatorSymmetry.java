@@ -12,10 +12,10 @@ import tla2sany.semantic.SymbolNode;
  * Classifies the operators that are implemented in Java by whether they can distinguish one atom (a
  * string or a model value) from another.
  */
-final class JavaOperatorSymmetry {
+public final class JavaOperatorSymmetry {
 
   /** The way in which an operator treats atoms. */
-  enum Kind {
+  public enum Kind {
     /** The operator commutes with renaming: renaming the operands renames the result. */
     SYMMETRIC,
     /** Symmetric unless an operand is a string, which TLC treats as a sequence of characters. */
@@ -72,7 +72,8 @@ final class JavaOperatorSymmetry {
 
   private JavaOperatorSymmetry() {}
 
-  static Kind classify(SymbolNode operator) {
+  /** Returns the kind of an operator that the configuration does not replace. */
+  public static Kind classify(SymbolNode operator) {
     if (!(operator instanceof OpDefNode definition)) {
       return Kind.UNKNOWN;
     }

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.impl.FastTool;
@@ -66,22 +65,6 @@ public final class SymmetryDetection {
     for (IMVPerm permutation : declaredPermutations()) {
       addSwap(permutation, values);
     }
-  }
-
-  /**
-   * Returns the values of the constant definitions that the steps, constraints and safety
-   * properties of a model use, by name. Those that only the initial predicate uses are left out.
-   */
-  public static Map<String, TlaValue> valuesInUse(FastTool tool, TlcValues values) {
-    FormulaDependencies used = new FormulaDependencies(tool, values);
-    Stream.ofNullable(tool.getNextStateSpec()).forEach(next -> used.add(next.pred));
-    Stream.of(tool.getInvariants(), tool.getImpliedActions())
-        .flatMap(Stream::of)
-        .forEach(property -> used.add(property.pred));
-    Stream.of(tool.getModelConstraints(), tool.getActionConstraints())
-        .flatMap(Stream::of)
-        .forEach(used::add);
-    return used.definitions();
   }
 
   private IMVPerm[] declaredPermutations() {
