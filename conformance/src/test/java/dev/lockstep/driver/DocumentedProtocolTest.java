@@ -62,19 +62,19 @@ class DocumentedProtocolTest {
       List<TlaValue> rm1 = List.of(new TlaValue.ModelValue("rm1"));
       assertThat(lines("> "))
           .containsExactly(
-              DriveRequest.hello(model.header()).strip(),
-              DriveRequest.init(initial).strip(),
-              DriveRequest.step(new ActionCall("RMChooseToAbort", rm1)).strip(),
-              DriveRequest.step(new ActionCall("RMPrepare", rm1)).strip(),
-              DriveRequest.observe().strip(),
-              DriveRequest.quit().strip());
+              AdapterRequest.hello(model.header()).strip(),
+              AdapterRequest.init(initial).strip(),
+              AdapterRequest.step(new ActionCall("RMChooseToAbort", rm1)).strip(),
+              AdapterRequest.step(new ActionCall("RMPrepare", rm1)).strip(),
+              AdapterRequest.observe().strip(),
+              AdapterRequest.quit().strip());
     }
   }
 
   @Test
   void answers_of_the_example_are_read() throws Exception {
     for (String line : lines("< ")) {
-      assertThat(DriveResponse.read("example", 1, line).error).isEmpty();
+      assertThat(AdapterResponse.read("example", 1, line).error).isEmpty();
     }
   }
 }

@@ -107,7 +107,7 @@ final class DriveProcess {
    *
    * @param description a description of the request, for error messages
    */
-  DriveResponse exchange(String request, String description, Duration timeout)
+  AdapterResponse exchange(String request, String description, Duration timeout)
       throws CodeFailure, DriverException {
     deadline = System.nanoTime() + timeout.toNanos();
     try {
@@ -134,7 +134,7 @@ final class DriveProcess {
       }
       lastLine = line.get();
       try {
-        return DriveResponse.read(name, responses.lineNumber(), lastLine);
+        return AdapterResponse.read(name, responses.lineNumber(), lastLine);
       } catch (TraceException e) {
         if (timedOut || exitedMidLine()) {
           throw exitFailure(description, timeout, " in the middle of a line");
@@ -254,7 +254,7 @@ final class DriveProcess {
   /** Asks the process to quit, and kills it if it does not. */
   void quit() {
     try {
-      requests.write(DriveRequest.quit().getBytes(StandardCharsets.UTF_8));
+      requests.write(AdapterRequest.quit().getBytes(StandardCharsets.UTF_8));
       requests.close();
     } catch (IOException e) {
       // The process has already exited.

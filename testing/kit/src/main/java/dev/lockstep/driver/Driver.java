@@ -40,7 +40,9 @@ public interface Driver extends AutoCloseable {
    * @param action the name of the action in the spec
    * @return whether the implementation took the step. If it cannot take the step, it must stay
    *     unchanged and the result must be {@code false}. For a step that changes nothing, either
-   *     result is correct
+   *     result is allowed. But if the step changes nothing in any state, as with a read, the result
+   *     is all that can be tested, and there is a warning unless it says whether the spec allows
+   *     the step
    */
   boolean step(String action, Arguments arguments) throws Exception;
 

@@ -84,6 +84,15 @@ final class GraphCoverage {
     }
   }
 
+  /** Stops counting the steps of some actions as taken if they change nothing. */
+  void discardReads(Set<String> actions) {
+    for (int edge = 0; edge < graph.edges(); edge++) {
+      if (graph.source(edge) == graph.target(edge) && actions.contains(graph.call(edge).name())) {
+        taken.clear(edge);
+      }
+    }
+  }
+
   /** Returns the number of steps taken and the total number of steps for each action. */
   SortedMap<String, Coverage> actions() {
     SortedMap<String, Coverage> actions = new TreeMap<>();

@@ -127,11 +127,7 @@ final class OmissionCounter {
   /** Returns the warnings, given the variables that were observed at least once. */
   List<String> warnings(Set<String> observed) {
     List<String> warnings = new ArrayList<>();
-    List<String> never = variables.stream().filter(name -> !observed.contains(name)).toList();
-    // If nothing is observed at all, another warning already says so.
-    if (!never.isEmpty() && !observed.isEmpty()) {
-      warnings.add("never observed, so anything goes for: " + String.join(", ", never));
-    }
+
     for (String variable : variables) {
       Count left = whole.get(variable);
       if (left != null && observed.contains(variable)) {

@@ -51,19 +51,19 @@ final class PipedImplementation extends Implementation {
     }
     SortedMap<String, LoggedValue> values = new TreeMap<>();
     state.forEach((name, value) -> values.put(name, LoggedValue.of(value)));
-    DriveResponse answer = ask(DriveRequest.init(values), "init");
+    AdapterResponse answer = ask(AdapterRequest.init(values), "init");
     return new Answer(Reply.TAKEN, answer.state.isPresent() ? answer.state.get() : observe());
   }
 
   @Override
   Answer step(ActionCall call) throws DriverException, CodeFailure {
     String description = "step " + call;
-    DriveResponse answer = ask(DriveRequest.step(call), description);
+    AdapterResponse answer = ask(AdapterRequest.step(call), description);
     Reply reply = reply(answer);
     return new Answer(reply, answer.state.isPresent() ? answer.state.get() : observe());
   }
 
-  private Reply reply(DriveResponse answer) throws DriverException, CodeFailure {
+  private Reply reply(AdapterResponse answer) throws DriverException, CodeFailure {
     if (!answer.applicable) {
       if (answer.accepted.orElse(false)) {
         throw ensureRunning().protocolError("a step that is not applicable cannot be accepted");
@@ -79,7 +79,7 @@ final class PipedImplementation extends Implementation {
   }
 
   private SortedMap<Place, LoggedValue> observe() throws DriverException, CodeFailure {
-    DriveResponse answer = ask(DriveRequest.observe(), "observe");
+    AdapterResponse answer = ask(AdapterRequest.observe(), "observe");
     if (answer.state.isEmpty()) {
       throw ensureRunning().protocolError("an answer to observe needs \"state\": an object");
     }
@@ -91,7 +91,7 @@ final class PipedImplementation extends Implementation {
     if (!saysEnabled) {
       return Optional.empty();
     }
-    DriveResponse answer = ask(DriveRequest.enabled(), "enabled");
+    AdapterResponse answer = ask(AdapterRequest.enabled(), "enabled");
     if (answer.enabled.isEmpty()) {
       throw ensureRunning()
           .protocolError("an answer to enabled needs \"enabled\": an array of steps");
@@ -99,11 +99,11 @@ final class PipedImplementation extends Implementation {
     return answer.enabled;
   }
 
-  private DriveResponse ask(String request, String description)
+  private AdapterResponse ask(String request, String description)
       throws DriverException, CodeFailure {
     DriveProcess asked = ensureRunning();
     try {
-      DriveResponse answer = asked.exchange(request, description, command.stepTimeout());
+      AdapterResponse answer = asked.exchange(request, description, command.stepTimeout());
       if (answer.adapterError.isPresent()) {
         throw new DriverException(
             "the adapter cannot answer " + description + ": " + answer.adapterError.get(),
@@ -134,12 +134,12 @@ final class PipedImplementation extends Implementation {
     DriveProcess started = DriveProcess.start(command);
     process = started;
     try {
-      DriveResponse hello =
-          started.exchange(DriveRequest.hello(header), "hello", command.startTimeout());
-      if (hello.version.isEmpty() || hello.version.get() != DriveRequest.VERSION) {
+      AdapterResponse hello =
+          started.exchange(AdapterRequest.hello(header), "hello", command.startTimeout());
+      if (hello.version.isEmpty() || hello.version.get() != AdapterRequest.VERSION) {
         throw started.protocolError(
             "an answer to hello needs \"lockstep-drive\": "
-                + DriveRequest.VERSION
+                + AdapterRequest.VERSION
                 + ", the version of the protocol");
       }
       unsupported = hello.unsupported;

@@ -1,7 +1,9 @@
 package dev.lockstep.driver;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.diagram.Changes;
-import dev.lockstep.driver.internal.VacuityWarnings;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.WarningListener;
 import dev.lockstep.kit.internal.LoggedCalls;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.paths.BoundedModel;
@@ -126,17 +128,20 @@ public final class Rerun {
         walk.askEnabled();
       }
       code.finish();
-      List<String> warnings = new ArrayList<>(VacuityWarnings.of(taken, context.observed()));
-      warnings.addAll(context.uncheckedWarnings());
+      List<Diagnostic> warnings = new ArrayList<>(TrialWarnings.ofReplay(context, taken));
       if (replayed < scenario.events().size()) {
         warnings.add(
-            ("%s of the scenario could not be replayed, because step %d leaves the bounds of the"
-                    + " model or uses a declared freedom")
-                .formatted(
-                    Texts.count((long) scenario.events().size() - replayed, "later step"),
-                    replayed));
+            DriveCode.INCOMPLETE_REPLAY.with(
+                ("%s of the scenario could not be replayed, because step %d leaves the bounds of"
+                        + " the model or uses a declared freedom")
+                    .formatted(
+                        Texts.count((long) scenario.events().size() - replayed, "later step"),
+                        replayed)));
       }
-      return new Result(Optional.empty(), warnings);
+      if (audience instanceof WarningListener typed) {
+        typed.warn(warnings);
+      }
+      return new Result(Optional.empty(), Diagnostic.texts(warnings));
     } catch (FindingException e) {
       code.finish();
       return new Result(Optional.of(e.finding()), List.of());

@@ -3,9 +3,11 @@ package dev.lockstep.driver;
 import static dev.lockstep.kit.internal.Tasks.since;
 import static dev.lockstep.kit.internal.Texts.format;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.TrialReport.NotTaken;
 import dev.lockstep.driver.TrialReport.OtherWaysTaken;
-import dev.lockstep.kit.internal.Texts;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.WarningListener;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.paths.Covering;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -147,7 +150,11 @@ public final class Trial {
       BoundedModel model, Implementation code, TrialOptions options, Consumer<Progress> listener)
       throws DriverException, SpecException {
     open(model, code);
-    return new Trial(model, code, options, listener).run();
+    TrialReport report = new Trial(model, code, options, listener).run();
+    if (listener instanceof WarningListener typed) {
+      typed.warn(TrialWarnings.of(report));
+    }
+    return report;
   }
 
   static void open(BoundedModel model, Implementation code) throws DriverException {
@@ -197,6 +204,8 @@ public final class Trial {
       probeRemainingStates();
       if (options.probe()) {
         tryBeyondBounds();
+      } else {
+        context.reads().recordNoProbes();
       }
       walkExtraPaths();
     } catch (FindingException e) {
@@ -543,9 +552,10 @@ public final class Trial {
 
   private TrialReport report() {
     List<Finding> findings = List.copyOf(differences.values());
-    List<String> never = new ArrayList<>(model.spec().variables());
-    never.removeAll(context.observed());
+
     boolean counts = findings.isEmpty() && exhausted.isEmpty() && options.cover() == Cover.EDGES;
+    NotTaken notTaken = counts ? covered.notTaken() : NotTaken.NONE;
+    covered.discardReads(context.reads().unconfirmedActions());
     return new TrialReport(
         model.name(),
         covered.visited.cardinality(),
@@ -562,11 +572,11 @@ public final class Trial {
         beyondTried,
         covered.asked.cardinality(),
         List.copyOf(context.observed()),
-        new UnobservedVariables(never, findings.isEmpty() ? uncheckedWarnings() : List.of()),
+        context.neverObserved(),
         new TreeMap<>(code.unsupported()),
         options.freedom(),
-        context.leftOut(),
-        counts ? covered.notTaken() : NotTaken.NONE,
+        TrialWarnings.leftOpen(context.leftOut(), findings.isEmpty() ? warnings() : List.of()),
+        notTaken,
         findings.stream().findFirst(),
         graph.exhausted().isPresent(),
         exhausted,
@@ -577,14 +587,18 @@ public final class Trial {
         findings.stream().skip(1).toList());
   }
 
-  private List<String> uncheckedWarnings() {
-    List<String> warnings = new ArrayList<>(context.uncheckedWarnings());
-    if (fullGraph.edges() > graph.edges()) {
+  private List<Diagnostic> warnings() {
+    List<Diagnostic> warnings = new ArrayList<>(context.warnings());
+    Set<String> untaken = new TreeSet<>(covered.actions().keySet());
+    untaken.removeAll(context.takenActions());
+    // These actions have warnings of their own.
+    untaken.removeAll(context.leftOut().keySet());
+    untaken.removeAll(context.reads().unconfirmedActions());
+    if (!untaken.isEmpty() && exhausted.isEmpty()) {
       warnings.add(
-          "the adapter does not support %s, so %s of the model went unchecked"
-              .formatted(
-                  String.join(", ", new TreeMap<>(code.unsupported()).keySet()),
-                  Texts.count((long) fullGraph.edges() - graph.edges(), "step")));
+          DriveCode.UNTAKEN_ACTION.with(
+              "no path led the code to a step of %s, so that code was not tested"
+                  .formatted(String.join(", ", untaken))));
     }
     return warnings;
   }

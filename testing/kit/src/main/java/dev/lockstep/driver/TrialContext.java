@@ -2,7 +2,8 @@ package dev.lockstep.driver;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.common.internal.LruMap;
-import dev.lockstep.kit.internal.Texts;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.paths.BoundedModel;
@@ -50,12 +51,14 @@ final class TrialContext {
   private final Observations observations;
   private final OmissionCounter omissions;
   private final RequirementCheck requirements;
+  private final ReadCheck reads;
   private final Map<Integer, Map<String, TlaValue>> values = new LruMap<>(MAX_CACHED_STATES);
   private final Map<Integer, Set<ActionCall>> allowed = new LruMap<>(MAX_CACHED_STATES);
   private final Map<ActionCall, ActionCall> aliases = new HashMap<>();
   private final Map<List<String>, Boolean> renamings = new HashMap<>();
   private final Set<ActionCall> unnamedCalls = new HashSet<>();
   private final SortedSet<String> observed = new TreeSet<>();
+  private final Set<String> takenActions = new HashSet<>();
   private final SortedMap<String, Long> leftOut = new TreeMap<>();
 
   /**
@@ -76,6 +79,7 @@ final class TrialContext {
     universe.forEach(call -> leftOutActions.remove(call.name()));
     this.observations = Observations.of(model.spec(), model.spec().initialStates());
     this.omissions = new OmissionCounter(model.spec().variables());
+    this.reads = new ReadCheck(graph);
     this.requirements =
         new RequirementCheck(
             // Skip the models of the catalog: they have been checked, and some are meant to fail.
@@ -118,17 +122,26 @@ final class TrialContext {
     return requirements;
   }
 
-  /** Returns a sentence for each thing that the walks so far have left unchecked. */
-  List<String> uncheckedWarnings() {
-    List<String> warnings = new ArrayList<>(omissions.warnings(observed));
-    leftOut.forEach(
-        (action, times) ->
-            warnings.add(
-                "%s was refused %s where the spec allows it, so these steps were not checked"
-                    .formatted(action, Texts.count(times, "time"))));
-    warnings.addAll(requirements.warnings());
-    warnings.addAll(model.warnings());
+  ReadCheck reads() {
+    return reads;
+  }
+
+  /** Returns the actions that the code has carried out in a state in which the spec allows them. */
+  Set<String> takenActions() {
+    return takenActions;
+  }
+
+  /** Returns the warnings of the walks so far, except those that {@link TrialWarnings} derives. */
+  List<Diagnostic> warnings() {
+    List<Diagnostic> warnings = new ArrayList<>(reads.warnings());
+    omissions.warnings(observed).forEach(text -> warnings.add(DriveCode.OMITTED_VALUE.with(text)));
+    requirements.warnings().forEach(text -> warnings.add(DriveCode.UNCHECKED_PROPERTY.with(text)));
+    model.warnings().forEach(text -> warnings.add(DriveCode.MODEL.with(text)));
     return warnings;
+  }
+
+  List<String> neverObserved() {
+    return model.spec().variables().stream().filter(name -> !observed.contains(name)).toList();
   }
 
   SortedSet<String> observed() {

@@ -1,6 +1,6 @@
 package dev.lockstep.driver;
 
-import dev.lockstep.driver.internal.VacuityWarnings;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.kit.internal.Tasks;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
@@ -35,7 +35,8 @@ import java.util.stream.Stream;
  * @param neverObserved the variables that were never observed
  * @param unsupported the actions that the code does not support, with reasons
  * @param freedom the deviations from the spec that the code was allowed
- * @param leftOpen for each action that may be refused, how often the code refused it
+ * @param leftOpen for each action that may be refused, how often the code refused it. An entry
+ *     whose key begins with {@code #} has the count 0, and holds one of the {@link #warnings}
  * @param notTaken the steps of the spec that the code legitimately did not take, by reason
  * @param finding the first difference between code and spec, if there is one
  * @param cut whether a budget ran out before all states of the model were known. If so, the paths
@@ -177,7 +178,7 @@ public record TrialReport(
   public TrialReport {
     actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
     observed = List.copyOf(observed);
-    neverObserved = UnobservedVariables.copyOf(neverObserved);
+    neverObserved = List.copyOf(neverObserved);
     unsupported = Collections.unmodifiableSortedMap(new TreeMap<>(unsupported));
     more = List.copyOf(more);
     leftOpen = Collections.unmodifiableSortedMap(new TreeMap<>(leftOpen));
@@ -205,11 +206,7 @@ public record TrialReport(
    * as a variable that the adapter omitted. The list is empty if the verdict is <i>violated</i>.
    */
   public List<String> warnings() {
-    List<String> doubts =
-        verdict() == Verdict.HOLDS ? VacuityWarnings.of(edges, observed) : List.of();
-    return Stream.concat(
-            doubts.stream(), UnobservedVariables.copyOf(neverObserved).warnings().stream())
-        .toList();
+    return Diagnostic.texts(TrialWarnings.of(this));
   }
 
   /** Returns the number of steps that the code took per second. */

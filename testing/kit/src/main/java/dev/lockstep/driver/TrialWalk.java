@@ -243,12 +243,16 @@ final class TrialWalk {
     SortedSet<Integer> fitting = fitting(targets, answer.state());
     if (!fitting.isEmpty()) {
       checkRequirements(call, fitting, answer);
+      context.takenActions().add(call.name());
       move(call, fitting);
       return StepOutcome.TAKEN;
     }
     SortedSet<Integer> same = fitting(belief, answer.state());
     if (targets.isEmpty() && !same.isEmpty()) {
       // A step that changes nothing is a stuttering step, which the spec always allows.
+      if (context.forbids(call, context.allowed(belief))) {
+        context.reads().recordDeviation(call, /* isAccepted= */ true);
+      }
       move(call, same);
       return StepOutcome.WITHOUT_EFFECT;
     }
@@ -310,6 +314,9 @@ final class TrialWalk {
       if (!staying.isEmpty()) {
         move(call, staying);
         refusals.add(states.size() - 1);
+        if (enabledEverywhere(call)) {
+          context.reads().recordDeviation(call, /* isAccepted= */ false);
+        }
         if (!targets.isEmpty()) {
           return StepOutcome.WITHOUT_EFFECT;
         }

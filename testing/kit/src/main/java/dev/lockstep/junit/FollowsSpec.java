@@ -1,6 +1,7 @@
 package dev.lockstep.junit;
 
 import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.internal.run.DriveRequest;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -34,7 +35,7 @@ public @interface FollowsSpec {
   String config() default "";
 
   /** Returns the maximum number of steps in a path. */
-  int maxLength() default 100;
+  int maxLength() default TrialOptions.DEFAULT_LENGTH;
 
   /** Returns the seed that selects the covering paths and the extra paths. */
   long seed() default 0;
@@ -49,10 +50,10 @@ public @interface FollowsSpec {
    * Returns the time limit for the whole test, in seconds. A test that exceeds it fails as
    * inconclusive.
    */
-  int budgetSeconds() default 600;
+  int budgetSeconds() default DriveRequest.DEFAULT_BUDGET_SECONDS;
 
   /** Returns the maximum number of the spec's states to visit. */
-  long maxStates() default 1_000_000;
+  long maxStates() default DriveRequest.DEFAULT_MAX_STATES;
 
   /** Returns the timeout for one call of the driver, in milliseconds. */
   int stepTimeoutMillis() default 5_000;

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.TestFactory;
  * test of an action also covers the states in which the spec forbids that action. If code and spec
  * diverge in an action, the test of that action fails with the shortest run that shows the
  * difference. If another action still has untried steps when the divergence is found, the test of
- * that other action is aborted.
+ * that other action is aborted. The test of an action is also aborted if none of its steps was
+ * tested.
  */
 public interface SpecTest extends Driver {
 

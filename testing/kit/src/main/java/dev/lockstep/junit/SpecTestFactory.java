@@ -2,6 +2,9 @@ package dev.lockstep.junit;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.conformance.Budget;
 import dev.lockstep.driver.Driver;
 import dev.lockstep.driver.DriverException;
@@ -10,14 +13,11 @@ import dev.lockstep.driver.FindingScenario;
 import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.Implementation;
-import dev.lockstep.driver.Trial;
-import dev.lockstep.driver.TrialOptions;
 import dev.lockstep.driver.TrialReport;
 import dev.lockstep.driver.TrialReport.Coverage;
-import dev.lockstep.driver.TrialText;
-import dev.lockstep.driver.internal.VacuityWarnings;
+import dev.lockstep.driver.internal.run.DriveRequest;
+import dev.lockstep.driver.internal.run.DriveResult;
 import dev.lockstep.paths.BoundedModel;
-import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
@@ -43,19 +43,22 @@ final class SpecTestFactory {
   private static final int WIDTH = 110;
 
   private final TrialReport report;
+  private final Assessment assessment;
+  private final String text;
+  private final boolean isVacuous;
 
   /** The text of each difference, keyed by its action, or by the empty string if it has none. */
   private final Map<String, String> differences = new LinkedHashMap<>();
 
-  private final boolean isStrict;
-
-  private SpecTestFactory(TrialReport report, BoundedModel model, boolean isStrict) {
-    this.report = report;
-    this.isStrict = isStrict;
+  private SpecTestFactory(DriveResult result) {
+    report = result.report();
+    assessment = result.assessment();
+    text = result.text();
+    isVacuous = result.isVacuous();
     for (Finding found : report.findings()) {
       differences.put(
           found.action().map(action -> action.name()).orElse(""),
-          String.join("\n", FindingText.lines(found, WIDTH, model)) + "\n");
+          String.join("\n", FindingText.lines(found, WIDTH, result.model())) + "\n");
     }
   }
 
@@ -72,11 +75,12 @@ final class SpecTestFactory {
     try (BoundedModel model = model(annotation, driver.getClass());
         Implementation code =
             Implementation.of(() -> driver, Duration.ofMillis(annotation.stepTimeoutMillis()))) {
-      TrialReport report = Trial.run(model, code, options(annotation), progress -> {});
+      DriveResult result = request(annotation).run(model, code, progress -> {});
+      TrialReport report = result.report();
       if (!annotation.scenario().isEmpty() && report.finding().isPresent()) {
         FindingScenario.write(Path.of(annotation.scenario()), model, report.finding().get());
       }
-      return new SpecTestFactory(report, model, annotation.strict());
+      return new SpecTestFactory(result);
     } catch (SpecException e) {
       String place = e.file().isEmpty() ? "" : e.file() + ":" + e.line() + ": ";
       throw new IllegalStateException(place + e.getMessage(), e);
@@ -121,17 +125,17 @@ final class SpecTestFactory {
     }
   }
 
-  private static TrialOptions options(FollowsSpec annotation) {
-    Duration time = Duration.ofSeconds(annotation.budgetSeconds());
-    TrialOptions options =
-        TrialOptions.ALL
-            .within(Long.MAX_VALUE, time)
-            .with(new Budget(annotation.maxStates(), time))
-            .with(Cover.EDGES, annotation.maxLength(), annotation.seed())
-            .with(Freedom.of(reasons(annotation.mayRefuse()), reasons(annotation.mayAccept())))
-            .withMoreSteps(annotation.moreSteps());
-    options = annotation.keepGoing() ? options.keepingGoing() : options;
-    return annotation.probe() ? options : options.withoutProbes();
+  private static DriveRequest request(FollowsSpec annotation) {
+    return DriveRequest.builder()
+        .budget(new Budget(annotation.maxStates(), Duration.ofSeconds(annotation.budgetSeconds())))
+        .maxLength(annotation.maxLength())
+        .seed(annotation.seed())
+        .moreSteps(annotation.moreSteps())
+        .freedom(Freedom.of(reasons(annotation.mayRefuse()), reasons(annotation.mayAccept())))
+        .probe(annotation.probe())
+        .keepGoing(annotation.keepGoing())
+        .strict(annotation.strict())
+        .build();
   }
 
   private static Map<String, String> reasons(String[] texts) {
@@ -172,13 +176,16 @@ final class SpecTestFactory {
       throw new TestAbortedException("not all steps were taken: " + stopReason());
     }
     rejectVacuousResult();
+    if (coverage.taken() == 0) {
+      throw new TestAbortedException("no step of this action was confirmed:\n" + text);
+    }
   }
 
   /** Fails or aborts a test whose result is vacuous, so that it does not appear to have passed. */
   private void rejectVacuousResult() {
-    if (VacuityWarnings.containsAny(report.warnings())) {
-      String doubts = "this says next to nothing: " + String.join("; ", report.warnings());
-      if (isStrict) {
+    if (isVacuous) {
+      String doubts = "this says next to nothing: " + String.join("; ", assessment.warningTexts());
+      if (assessment.hasReason(Assessment.Reason.STRICT)) {
         fail(doubts);
       }
       throw new TestAbortedException(doubts);
@@ -186,17 +193,18 @@ final class SpecTestFactory {
   }
 
   private void assertSpecCovered() {
-    if (report.finding().isPresent()) {
+    if (assessment.outcome() == Outcome.VIOLATED) {
       throw new TestAbortedException(stopReason());
     }
-    if (report.exhausted().isPresent()) {
-      fail("inconclusive: " + stopReason());
-    }
-    rejectVacuousResult();
     // Shown by IDEs and build tools beside the test.
-    TrialText.lines(report, WIDTH).forEach(System.out::println);
-    if (isStrict && !report.warnings().isEmpty()) {
-      fail("inconclusive, because the test is strict: " + String.join("; ", report.warnings()));
+    System.out.print(text);
+    rejectVacuousResult();
+    if (assessment.outcome() == Outcome.INCONCLUSIVE) {
+      fail(
+          assessment.hasReason(Assessment.Reason.STRICT)
+              ? "inconclusive, because the test is strict: "
+                  + String.join("; ", assessment.warningTexts())
+              : assessment.toText(TextStyle.PLAIN));
     }
   }
 

@@ -1,4 +1,4 @@
-/** Classes of the driver that the JUnit integration and the command share. They are not API. */
+/** The codes of the reasons and warnings of a drive. */
 @NullMarked
 package dev.lockstep.driver.internal;
 

@@ -12,10 +12,8 @@ import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.output.StepPrompt;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.driver.CommandLine;
 import dev.lockstep.driver.DriverException;
@@ -27,9 +25,10 @@ import dev.lockstep.driver.Implementation;
 import dev.lockstep.driver.Rerun;
 import dev.lockstep.driver.Trial;
 import dev.lockstep.driver.TrialOptions;
-import dev.lockstep.driver.TrialReport;
-import dev.lockstep.driver.TrialText;
-import dev.lockstep.driver.internal.VacuityWarnings;
+import dev.lockstep.driver.internal.run.DriveJson;
+import dev.lockstep.driver.internal.run.DriveRequest;
+import dev.lockstep.driver.internal.run.DriveResult;
+import dev.lockstep.driver.internal.run.ReplayResult;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecException;
@@ -45,7 +44,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -213,14 +211,14 @@ public final class DriveCommand implements Callable<Integer> {
     }
     rejectIf(step && replay.isEmpty(), "--step requires --replay");
     OutputFile.check(scenario);
-    TrialOptions options = options();
+    DriveRequest.Builder request = request();
     rejectIf(page.isAmong(command), "--report would overwrite a file of COMMAND");
     page.begin(
         "drive",
         protocol().or(() -> input.specOptions.spec.map(Path::toString)).orElse("drive"),
         Map.of("--scenario", scenario, "--replay", replay, "--config", input.specOptions.config));
     try {
-      return run(command, options);
+      return run(command, request);
     } catch (InputException | SpecException e) {
       InputException error =
           e instanceof SpecException failure ? InputException.of(failure) : (InputException) e;
@@ -233,14 +231,17 @@ public final class DriveCommand implements Callable<Integer> {
     return input.specOptions.isGiven() ? Optional.empty() : Optional.of(words.getFirst());
   }
 
-  private int run(List<String> command, TrialOptions options) throws Exception {
+  private int run(List<String> command, DriveRequest.Builder request) throws Exception {
     output.phases().begin(Activity.LOADING);
     try (GracefulStop interruption = GracefulStop.watch();
         BoundedModel model = input.load(protocol());
         Implementation code = Implementation.of(commandLine(command))) {
       return replay.isPresent()
-          ? replay(model, code, options)
-          : drive(model, code, options.with(input.budget().until(interruption::isStopRequested)));
+          ? replay(model, code, request.build())
+          : drive(
+              model,
+              code,
+              request.budget(input.budget().until(interruption::isStopRequested)).build());
     } catch (DriverException e) {
       throw InputException.from(e).hint(e.hint());
     }
@@ -250,20 +251,23 @@ public final class DriveCommand implements Callable<Integer> {
     return Catalog.load().protocols().stream().anyMatch(known -> known.name().equals(word));
   }
 
-  private TrialOptions options() throws InputException {
+  private DriveRequest.Builder request() throws InputException {
     rejectIf(moreSteps.orElse(0L) < 0, "--more-steps must not be negative");
     rejectIf(
         maxSteps.orElse(1L) < 1 || maxLength < 1,
         "--budget-steps and --max-length must be at least 1");
-    TrialOptions options =
-        TrialOptions.ALL
-            .within(maxSteps.orElse(Long.MAX_VALUE), Duration.ofSeconds(input.budgetSeconds))
-            .with(input.budget())
-            .with(cover, maxLength, seed)
-            .with(Freedom.of(mayRefuse, mayAccept))
-            .withMoreSteps(moreSteps.orElse(TrialOptions.BY_SIZE));
-    options = keepGoing ? options.keepingGoing() : options;
-    return noForbiddenSteps ? options.withoutProbes() : options;
+    DriveRequest.Builder request = DriveRequest.builder();
+    maxSteps.ifPresent(request::maxSteps);
+    moreSteps.ifPresent(request::moreSteps);
+    return request
+        .budget(input.budget())
+        .cover(cover)
+        .maxLength(maxLength)
+        .seed(seed)
+        .freedom(Freedom.of(mayRefuse, mayAccept))
+        .probe(!noForbiddenSteps)
+        .keepGoing(keepGoing)
+        .strict(rule.isStrict());
   }
 
   private CommandLine commandLine(List<String> command) throws InputException {
@@ -281,72 +285,36 @@ public final class DriveCommand implements Callable<Integer> {
     return Duration.ofMillis(Math.round(value * 1000));
   }
 
-  private int drive(BoundedModel model, Implementation code, TrialOptions options)
+  private int drive(BoundedModel model, Implementation code, DriveRequest request)
       throws DriverException, SpecException, InputException, IOException {
-    TrialReport report;
+    DriveResult result;
     Activity trial = output.phases().follow("the code was started");
     output.phases().onEarlyEnd((cause, members) -> reportEarlyEnd(trial, model, cause, members));
     try (ProgressLine line = output.progress()) {
-      report =
-          Trial.run(
+      result =
+          request.run(
               model,
               code,
-              options,
               progress -> line.show(progress.edges(), progress.allEdges(), progressText(progress)));
     } catch (IllegalArgumentException e) {
       throw InputException.of("--max-length: " + e.getMessage());
     }
-    output.phases().recordVerdict(report.verdict());
+    Verdict verdict = Verdicts.of(result.assessment().outcome());
+    output.phases().recordVerdict(verdict);
     output.phases().begin(PhaseTracker.REPORTING);
-    List<Path> written = save(model, report.findings());
-    AssessedVerdict assessment = rule.assess(report.verdict(), report.warnings());
-    Verdict verdict = assessment.verdict();
+    List<Path> written = save(model, result.report().findings());
     if (output.isJson()) {
-      output.print(DriveJson.document(assessment.addTo(output.document()), report));
+      output.print(output.document().<ObjectNode>setAll(result.toJson()));
     } else {
-      show(model, report, assessment, written);
+      show(result, written);
     }
-    writePage(
-        model,
-        assessment,
-        report.findings(),
-        () ->
-            TrialText.lines(report, output.columns(), model.stepNames()).stream()
-                .skip(report.warnings().size())
-                .toList());
+    page.write(model.name(), () -> result.shownRuns(input.specOptions.source()), output);
     return verdict.exitCode();
   }
 
-  /**
-   * Writes the page of {@code --report}.
-   *
-   * @param facts gives the lines that say how much was tested
-   */
-  private void writePage(
-      BoundedModel model,
-      AssessedVerdict assessment,
-      List<Finding> findings,
-      Supplier<List<String>> facts) {
-    page.write(
-        model.name(),
-        () ->
-            findings.isEmpty()
-                ? List.of(DriveReport.withoutFinding(model.name(), assessment, facts.get()))
-                : DriveReport.of(
-                    model.name(), model.spec(), input.layout(model, protocol()), findings),
-        output);
-  }
-
-  private void show(
-      BoundedModel model, TrialReport report, AssessedVerdict assessment, List<Path> written) {
-    output.line(output.style().strong(report.model()) + "  " + verdictText(assessment));
-    WarningPrinter.print(output, "", report.warnings());
-    TrialText.lines(report, output.columns() - 2, model.stepNames()).stream()
-        // Skip the warnings at the start, which were just printed in colour.
-        .skip(report.warnings().size())
-        .forEach(line -> output.line(line.isEmpty() ? "" : "  " + line));
-    output.line("  " + output.style().dim(TrialText.timing(report)));
-    if (report.finding().isPresent()) {
+  private void show(DriveResult result, List<Path> written) {
+    result.print(output);
+    if (result.report().finding().isPresent()) {
       output.line("");
       output.line(
           scenario.isPresent()
@@ -375,15 +343,6 @@ public final class DriveCommand implements Callable<Integer> {
     } else {
       FindingText.lines(found.get(), output.columns(), model.stepNames()).forEach(output::line);
     }
-  }
-
-  /**
-   * Returns the verdict for the first line, with a remark if warnings make it nearly meaningless.
-   */
-  private String verdictText(AssessedVerdict assessment) {
-    boolean weakened =
-        assessment.verdict() == Verdict.HOLDS && VacuityWarnings.containsAny(assessment.warnings());
-    return assessment.toText(output.style()) + (weakened ? ", but this says next to nothing" : "");
   }
 
   /**
@@ -421,7 +380,7 @@ public final class DriveCommand implements Callable<Integer> {
                 TextFormats.number(progress.steps()));
   }
 
-  private int replay(BoundedModel model, Implementation code, TrialOptions options)
+  private int replay(BoundedModel model, Implementation code, DriveRequest request)
       throws Exception {
     output.phases().begin("the scenario was replayed");
     if (step) {
@@ -430,46 +389,25 @@ public final class DriveCommand implements Callable<Integer> {
     Scenario run = Scenario.read(replay.orElseThrow());
     StepPrompt pause = new StepPrompt(output, step);
     StepNames names = model.stepNames();
-    Rerun.Result result =
-        Rerun.replay(
+    ReplayResult result =
+        request.replay(
             model,
             code,
             run,
-            options,
             shown -> {
               if (!output.isJson()) {
                 show(shown, names);
                 pause.awaitEnter();
               }
             });
-    Optional<Finding> finding = result.finding();
-    AssessedVerdict assessment =
-        rule.assess(finding.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS, result.warnings());
-    Verdict verdict = assessment.verdict();
     if (output.isJson()) {
-      output.print(DriveJson.replay(assessment.addTo(output.document()), run, finding));
+      output.print(output.document().<ObjectNode>setAll(result.toJson()));
     } else {
-      finding.ifPresent(
-          difference -> {
-            output.line("");
-            FindingText.lines(difference, output.columns(), names).forEach(output::line);
-          });
       output.line("");
-      output.line(
-          result.warnings().isEmpty()
-              ? Verdicts.text(output.style(), verdict)
-                  + (finding.isPresent()
-                      ? ": code and spec differ"
-                      : ": code and spec agree on all " + run.events().size() + " steps")
-              : verdictText(assessment));
-      WarningPrinter.print(output, "", result.warnings());
+      result.print(output);
     }
-    writePage(
-        model,
-        assessment,
-        finding.stream().toList(),
-        () -> List.of("Only the steps of " + replay.orElseThrow() + " were taken."));
-    return verdict.exitCode();
+    page.write(model.name(), () -> result.shownRuns(input.specOptions.source()), output);
+    return Verdicts.of(result.assessment().outcome()).exitCode();
   }
 
   private void show(Rerun.Shown shown, StepNames names) {

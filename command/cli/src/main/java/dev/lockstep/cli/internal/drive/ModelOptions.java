@@ -2,16 +2,13 @@ package dev.lockstep.cli.internal.drive;
 
 import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 
-import dev.lockstep.catalog.Catalog;
-import dev.lockstep.catalog.Protocol;
-import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.UnknownNameException;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.UsageHints;
 import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.conformance.Budget;
+import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.paths.BoundedModel;
-import dev.lockstep.report.internal.SpecLayout;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import java.time.Duration;
@@ -40,14 +37,14 @@ final class ModelOptions {
       description =
           "Stop after about N states of the spec; the result is then inconclusive (default:"
               + " ${DEFAULT-VALUE}).")
-  long maxStates = 5_000_000;
+  long maxStates = DriveRequest.DEFAULT_MAX_STATES;
 
   @Option(
       names = "--budget-seconds",
       paramLabel = "N",
       description =
           "Stop after N seconds; the result is then inconclusive (default: ${DEFAULT-VALUE}).")
-  long budgetSeconds = 3600;
+  long budgetSeconds = DriveRequest.DEFAULT_BUDGET_SECONDS;
 
   /** Loads the model. */
   BoundedModel load(Optional<String> protocol) throws SpecException, InputException {
@@ -70,21 +67,6 @@ final class ModelOptions {
           e,
           "Without --spec, the first argument must be a protocol. `lockstep list` shows all"
               + " protocols.");
-    }
-  }
-
-  /** Returns the facts that are needed to draw the runs of a model that these options loaded. */
-  SpecLayout layout(BoundedModel loaded, Optional<String> protocol)
-      throws SpecException, InputException {
-    if (protocol.isEmpty()) {
-      return SpecLayout.of(loaded.spec(), specOptions.source().orElseThrow(), Optional.empty());
-    }
-    Catalog catalog = Catalog.load();
-    Protocol chosen = catalog.protocol(protocol.get());
-    // The name of a loaded model is that of its protocol, followed by its own.
-    String name = loaded.name().substring(chosen.name().length() + 1);
-    try (SpecFiles files = catalog.extract(chosen)) {
-      return SpecLayout.of(loaded.spec(), files.model(chosen.model(name)), chosen.diagram());
     }
   }
 

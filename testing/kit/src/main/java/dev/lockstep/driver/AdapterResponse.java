@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * A response of the line protocol (see {@code docs/reference/drive-protocol.md}). Unknown fields
  * are errors, because they are usually misspellings.
  */
-final class DriveResponse {
+final class AdapterResponse {
 
   /** The protocol version, in the response to hello. */
   Optional<Long> version = Optional.empty();
@@ -47,15 +47,15 @@ final class DriveResponse {
   private final String name;
   private final int lineNumber;
 
-  private DriveResponse(String name, int lineNumber) {
+  private AdapterResponse(String name, int lineNumber) {
     this.name = name;
     this.lineNumber = lineNumber;
   }
 
   /** Parses one line. */
-  static DriveResponse read(String name, int lineNumber, String text)
+  static AdapterResponse read(String name, int lineNumber, String text)
       throws TraceException, DriverException {
-    DriveResponse response = new DriveResponse(name, lineNumber);
+    AdapterResponse response = new AdapterResponse(name, lineNumber);
     List<DriverException> problems = new ArrayList<>();
     try (JsonLine line = new JsonLine(name, lineNumber, text)) {
       line.object("answer", field -> response.readField(line, field, problems));

@@ -7,11 +7,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Formats the requests of the line protocol (see {@code docs/reference/drive-protocol.md}). */
-final class DriveRequest {
+final class AdapterRequest {
 
   static final int VERSION = 1;
 
-  private DriveRequest() {}
+  private AdapterRequest() {}
 
   static String hello(TraceHeader header) {
     SortedMap<String, LoggedValue> fields = request("hello");

@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.drive;
+package dev.lockstep.driver.internal.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -12,7 +12,7 @@ import dev.lockstep.trace.Scenario;
 import java.util.Optional;
 
 /** Converts the results of {@code drive} to JSON. */
-final class DriveJson {
+public final class DriveJson {
 
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -75,7 +75,8 @@ final class DriveJson {
     return document;
   }
 
-  static ObjectNode finding(Finding found) {
+  /** Returns a difference between code and spec. */
+  public static ObjectNode finding(Finding found) {
     ObjectNode node =
         NODES
             .objectNode()

@@ -1,10 +1,15 @@
-package dev.lockstep.cli.internal.drive;
+package dev.lockstep.driver.internal.run;
 
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.diagram.ShortName;
 import dev.lockstep.driver.Finding;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.Observations;
+import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.report.internal.Mark;
 import dev.lockstep.report.internal.RunDiagram;
 import dev.lockstep.report.internal.RunsPage;
@@ -13,8 +18,11 @@ import dev.lockstep.report.internal.SpecLayout;
 import dev.lockstep.report.internal.ValueDifference;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
@@ -28,25 +36,53 @@ final class DriveReport {
   private DriveReport() {}
 
   /**
-   * Returns the result of a test in which code and spec did not differ.
+   * Returns the content of the page.
    *
    * @param facts the lines that say how much was tested
    */
-  static ShownRun withoutFinding(String model, AssessedVerdict assessment, List<String> facts) {
+  static List<ShownRun> of(
+      BoundedModel model,
+      Optional<SpecSource> ownSpec,
+      Assessment assessment,
+      List<Finding> findings,
+      List<String> facts)
+      throws SpecException {
+    return findings.isEmpty()
+        ? List.of(withoutFinding(model.name(), assessment, facts))
+        : ofFindings(model.name(), model.spec(), layout(model, ownSpec), findings);
+  }
+
+  private static ShownRun withoutFinding(String model, Assessment assessment, List<String> facts) {
     ShownRun shown =
-        new ShownRun(model, assessment.verdict())
+        new ShownRun(model, Verdicts.of(assessment.outcome()))
             .text("No difference between code and spec was found, so there is no run to show.")
-            .text(assessment.reason().orElse(""))
+            .text(assessment.reason().map(Diagnostic::text).orElse(""))
             .text(String.join("\n", facts));
-    return shown.warnings(assessment.warnings());
+    return shown.warnings(assessment.warningTexts());
+  }
+
+  /** Returns the facts that are needed to draw the runs of a model. */
+  private static SpecLayout layout(BoundedModel model, Optional<SpecSource> ownSpec)
+      throws SpecException {
+    if (ownSpec.isPresent()) {
+      return SpecLayout.of(model.spec(), ownSpec.get(), Optional.empty());
+    }
+    Catalog catalog = Catalog.load();
+    Protocol protocol = catalog.protocol(model.header().protocol().orElseThrow());
+    // The name of a loaded model is that of its protocol, followed by its own.
+    String name = model.name().substring(protocol.name().length() + 1);
+    try (SpecFiles files = catalog.extract(protocol)) {
+      return SpecLayout.of(model.spec(), files.model(protocol.model(name)), protocol.diagram());
+    }
   }
 
   /** Returns one result for each difference. */
-  static List<ShownRun> of(String model, Spec spec, SpecLayout layout, List<Finding> findings) {
+  private static List<ShownRun> ofFindings(
+      String model, Spec spec, SpecLayout layout, List<Finding> findings) {
     return findings.stream()
         .map(
             finding ->
-                of(
+                ofFinding(
                     findings.size() == 1
                         ? model
                         : model + ": " + finding.action().map(ShortName::of).orElse("the start"),
@@ -56,7 +92,7 @@ final class DriveReport {
         .toList();
   }
 
-  private static ShownRun of(String title, Spec spec, SpecLayout layout, Finding finding) {
+  private static ShownRun ofFinding(String title, Spec spec, SpecLayout layout, Finding finding) {
     ShownRun shown =
         new ShownRun(title, Verdict.VIOLATED)
             .summary(sentence(finding))

@@ -1,0 +1,82 @@
+package dev.lockstep.driver;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.paths.StateGraph;
+import dev.lockstep.tlc.ActionCall;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Compares the code's answers to steps that change nothing with the spec.
+ *
+ * <p>The spec allows either answer to such a step, so a wrong answer is no violation. But a
+ * <i>read</i>, which is a call that changes no state of the model, shows nothing except its answer.
+ * A read therefore counts as tested only if the code accepts it exactly where the spec allows it.
+ * For other calls, an adapter may always accept, or accept only if something changed. Only an
+ * action that deviates in both directions fits neither convention.
+ */
+final class ReadCheck {
+
+  private final Set<ActionCall> reads;
+  private final Set<String> refusedThoughAllowed = new HashSet<>();
+  private final Set<String> acceptedThoughForbidden = new HashSet<>();
+
+  /** The first reason for each action whose steps without an effect do not count as tested. */
+  private final SortedMap<String, String> doubts = new TreeMap<>();
+
+  ReadCheck(StateGraph graph) {
+    BitSet staying = new BitSet();
+    BitSet moving = new BitSet();
+    for (int edge = 0; edge < graph.edges(); edge++) {
+      (graph.source(edge) == graph.target(edge) ? staying : moving).set(graph.callIndex(edge));
+    }
+    staying.andNot(moving);
+    reads = new LinkedHashSet<>(staying.stream().mapToObj(graph.calls()::get).toList());
+  }
+
+  /**
+   * Records that the code changed nothing, and accepted a forbidden step or refused an allowed one.
+   */
+  void recordDeviation(ActionCall call, boolean isAccepted) {
+    String action = call.name();
+    (isAccepted ? acceptedThoughForbidden : refusedThoughAllowed).add(action);
+    if (reads.contains(call)
+        || (acceptedThoughForbidden.contains(action) && refusedThoughAllowed.contains(action))) {
+      doubts.computeIfAbsent(
+          action,
+          first ->
+              "the code %s %s where the spec %s it. Accept such a step exactly where the spec allows it"
+                  .formatted(
+                      isAccepted ? "accepted" : "refused",
+                      call,
+                      isAccepted ? "forbids" : "allows"));
+    }
+  }
+
+  /** Records that no forbidden step is tried, so that code which accepts every read would pass. */
+  void recordNoProbes() {
+    reads.forEach(
+        call -> doubts.putIfAbsent(call.name(), "steps that the spec forbids were not tried"));
+  }
+
+  /** Returns the actions whose steps without an effect do not count as tested. */
+  Set<String> unconfirmedActions() {
+    return doubts.keySet();
+  }
+
+  List<Diagnostic> warnings() {
+    return doubts.entrySet().stream()
+        .map(
+            doubt ->
+                DriveCode.UNCONFIRMED_READ.with(
+                    "%s may be wrong, because only the answer can test a step that changes nothing, and %s"
+                        .formatted(doubt.getKey(), doubt.getValue())))
+        .toList();
+  }
+}

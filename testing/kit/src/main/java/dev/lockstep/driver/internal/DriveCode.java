@@ -1,0 +1,31 @@
+package dev.lockstep.driver.internal;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+
+/** The reasons and warnings of a drive. Results list their warnings in this order. */
+public enum DriveCode implements Diagnostic.Code {
+  /** A limit was reached, or the drive was interrupted. */
+  BUDGET,
+  /** No variable was observed, or no step was taken, so that <i>holds</i> means almost nothing. */
+  VACUOUS,
+  /** Some variables were never observed. */
+  NEVER_OBSERVED,
+  /** Some responses lack a variable or a part of one. */
+  OMITTED_VALUE,
+  /** The code used its freedom to refuse steps. */
+  REFUSED_STEPS,
+  /** An invariant or a property was not checked everywhere. */
+  UNCHECKED_PROPERTY,
+  /** The model has a warning about its files, its view or its symmetry. */
+  MODEL,
+  /** The adapter cannot cause some steps of the model. */
+  UNSUPPORTED_ACTION,
+  /** The model has no step of an action. */
+  IMPOSSIBLE_ACTION,
+  /** The model has steps of an action, but the code took none of them. */
+  UNTAKEN_ACTION,
+  /** The answers to steps that change nothing do not show that the code follows the spec. */
+  UNCONFIRMED_READ,
+  /** The end of a scenario was not replayed. */
+  INCOMPLETE_REPLAY
+}

@@ -1,0 +1,178 @@
+package dev.lockstep.driver.internal.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.driver.Arguments;
+import dev.lockstep.driver.Implementation;
+import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.TrialReport;
+import dev.lockstep.junit.FollowsSpec;
+import dev.lockstep.junit.SpecTest;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.SpecException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.opentest4j.TestAbortedException;
+
+/** Tests that an action counts as covered only if it was tested, in each entry point of the kit. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DriveRequestTest {
+
+  private static final String SPEC = "src/test/resources/Cell.tla";
+
+  /** The ways in which an adapter answers a step that changes nothing. */
+  enum Answer {
+    RIGHT,
+    ALWAYS,
+    NEVER,
+    INVERTED
+  }
+
+  @FollowsSpec(spec = SPEC, moreSteps = 0, strict = true)
+  private static final class Cell implements SpecTest {
+    private final Answer look;
+    private final Answer touch;
+    private final boolean declaresWrap;
+    private long value;
+    private boolean touched;
+
+    Cell(Answer look, Answer touch, boolean declaresWrap) {
+      this.look = look;
+      this.touch = touch;
+      this.declaresWrap = declaresWrap;
+    }
+
+    @Override
+    public void init(Setup setup) {
+      value = 0;
+      touched = false;
+    }
+
+    @Override
+    public boolean step(String action, Arguments arguments) {
+      if (action.equals("Add")) {
+        value++;
+        touched = false;
+        return true;
+      }
+      boolean isRight = arguments.number(0) == value;
+      if (action.equals("Touch") && isRight && !touched) {
+        touched = true;
+        return true;
+      }
+      return switch (action.equals("Look") ? look : touch) {
+        case RIGHT -> isRight;
+        case ALWAYS -> true;
+        case NEVER -> false;
+        case INVERTED -> !isRight;
+      };
+    }
+
+    @Override
+    public Map<String, ?> observe() {
+      return Map.of("value", value, "touched", touched);
+    }
+
+    @Override
+    public Map<String, String> unsupported() {
+      return declaresWrap ? Map.of("Wrap", "not written yet") : Map.of();
+    }
+  }
+
+  private final BoundedModel model;
+
+  DriveRequestTest() throws SpecException {
+    model = BoundedModel.ofFiles(Path.of(SPEC), Path.of(SPEC.replace(".tla", ".cfg")), List.of());
+  }
+
+  @AfterAll
+  void closeModel() {
+    model.close();
+  }
+
+  private DriveResult drive(Cell cell, boolean probe) throws Exception {
+    try (Implementation code = Implementation.of(() -> cell, Duration.ofMinutes(1))) {
+      return DriveRequest.builder()
+          .moreSteps(0)
+          .probe(probe)
+          .strict(true)
+          .build()
+          .run(model, code, progress -> {});
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RIGHT,    RIGHT,    true,  true,  ''",
+    "RIGHT,    ALWAYS,   true,  true,  ''",
+    "RIGHT,    NEVER,    true,  true,  ''",
+    "RIGHT,    INVERTED, true,  true,  UNCONFIRMED_READ",
+    "ALWAYS,   RIGHT,    true,  true,  UNCONFIRMED_READ",
+    "NEVER,    RIGHT,    true,  true,  UNCONFIRMED_READ",
+    "INVERTED, RIGHT,    true,  true,  UNCONFIRMED_READ",
+    "ALWAYS,   RIGHT,    true,  false, UNCONFIRMED_READ",
+    "RIGHT,    RIGHT,    false, true,  IMPOSSIBLE_ACTION"
+  })
+  void an_untested_action_makes_a_strict_drive_inconclusive(
+      Answer look, Answer touch, boolean declaresWrap, boolean probe, String code)
+      throws Exception {
+    DriveResult result = drive(new Cell(look, touch, declaresWrap), probe);
+
+    assertThat(result.assessment().warnings())
+        .map(warning -> warning.code().name())
+        .isEqualTo(code.lines().toList());
+    assertThat(result.assessment().outcome())
+        .isEqualTo(code.isEmpty() ? Outcome.HOLDS : Outcome.INCONCLUSIVE);
+    assertThat(copy(result.report()).warnings()).isEqualTo(result.assessment().warningTexts());
+  }
+
+  @Test
+  void junit_skips_untested_actions_and_fails_with_the_same_warnings() throws Exception {
+    Cell cell = new Cell(Answer.INVERTED, Answer.RIGHT, /* declaresWrap= */ false);
+    DriveResult result = drive(cell, /* probe= */ true);
+    List<DynamicTest> tests = cell.followsTheSpec().toList();
+
+    assertThat(result.text()).contains("not taken everywhere: Look 0 of 6");
+    assertThat(tests)
+        .filteredOn(
+            test -> catchThrowable(test.getExecutable()::execute) instanceof TestAbortedException)
+        .map(DynamicTest::getDisplayName)
+        .containsExactly("Look: 0 of 6 steps", "Wrap: 0 of 0 steps");
+    assertThatThrownBy(tests.getLast().getExecutable()::execute)
+        .isInstanceOf(AssertionError.class)
+        .hasMessageEndingWith(String.join("; ", result.assessment().warningTexts()));
+  }
+
+  /** Copies a report with new lists and maps. */
+  private static TrialReport copy(TrialReport report) throws ReflectiveOperationException {
+    List<Class<?>> types = new ArrayList<>();
+    List<Object> values = new ArrayList<>();
+    for (RecordComponent component : TrialReport.class.getRecordComponents()) {
+      types.add(component.getType());
+      values.add(
+          switch (component.getAccessor().invoke(report)) {
+            case List<?> list -> new ArrayList<>(list);
+            case SortedMap<?, ?> map -> new TreeMap<>(map);
+            case Object other -> other;
+          });
+    }
+    return TrialReport.class
+        .getConstructor(types.toArray(Class<?>[]::new))
+        .newInstance(values.toArray());
+  }
+}
