@@ -1,15 +1,10 @@
 package dev.lockstep.corpus;
 
+import dev.lockstep.corpus.internal.ParallelLogs;
 import dev.lockstep.tlc.SpecException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /**
  * Validates many logs in parallel, and delivers their reports in the order of the logs.
@@ -17,11 +12,6 @@ import java.util.concurrent.Future;
  * @hidden only kept for compatibility
  */
 public final class Corpus {
-
-  /**
-   * The maximum number of logs per thread that are submitted before their reports are delivered.
-   */
-  private static final int MAX_PENDING_PER_THREAD = 64;
 
   /** Validates one log. */
   @FunctionalInterface
@@ -48,41 +38,6 @@ public final class Corpus {
    */
   public static void validate(List<Path> logs, int threads, Task task, Sink sink)
       throws SpecException, IOException, InterruptedException {
-    if (threads == 1 || logs.size() == 1) {
-      for (Path log : logs) {
-        sink.accept(task.validate(log));
-      }
-      return;
-    }
-    ExecutorService executor = Executors.newFixedThreadPool(Math.min(threads, logs.size()));
-    try {
-      Deque<Future<LogReport>> running = new ArrayDeque<>();
-      for (Path log : logs) {
-        running.add(executor.submit(() -> task.validate(log)));
-        if (running.size() > threads * MAX_PENDING_PER_THREAD) {
-          sink.accept(take(running));
-        }
-      }
-      while (!running.isEmpty()) {
-        sink.accept(take(running));
-      }
-    } finally {
-      executor.shutdownNow();
-    }
-  }
-
-  private static LogReport take(Deque<Future<LogReport>> running)
-      throws SpecException, IOException, InterruptedException {
-    try {
-      return running.removeFirst().get();
-    } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case SpecException spec -> throw spec;
-        case IOException io -> throw io;
-        case RuntimeException unexpected -> throw unexpected;
-        case Error error -> throw error;
-        case null, default -> throw new IllegalStateException(e);
-      }
-    }
+    ParallelLogs.validate(logs, threads, task::validate, sink::accept);
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.search;
 
 import dev.lockstep.observation.Observations;
+import dev.lockstep.search.internal.ViolationListener;
 import dev.lockstep.symmetry.Symmetry;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -538,6 +539,9 @@ public final class Search {
     private boolean stopsAtViolation() {
       if (violated == null && !level.isEmpty() && !level.hasSoundNode()) {
         violated = level;
+        if (schedule instanceof ViolationListener listener) {
+          listener.allViolatedAfter(level.number());
+        }
       }
       return violated != null
           && givesVerdict

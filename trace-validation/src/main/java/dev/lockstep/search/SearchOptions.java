@@ -30,7 +30,11 @@ public record SearchOptions(
     Optional<WayListener> ways,
     LongConsumer progress) {
 
-  /** The defaults: a budget of 200,000 states and ten minutes, with look-ahead. */
+  /**
+   * The defaults: a budget of 200,000 states and ten minutes, with look-ahead. Unlike {@code
+   * lockstep validate}, these options check no invariant or property, and a warning in the result
+   * names them. See {@link #withInvariants}.
+   */
   public static final SearchOptions DEFAULT =
       new SearchOptions(
           200_000,

@@ -1,6 +1,7 @@
 package dev.lockstep.trace;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.trace.internal.gap.GapMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,14 +60,18 @@ final class EventLineParser {
   }
 
   /**
-   * Returns whether the JSON object {@code text} has a field that marks it as an event or a header.
+   * Returns whether the JSON object {@code text} has a field that marks it as an event, a header or
+   * a gap.
    */
   static boolean hasField(String file, int line, String text) throws TraceException {
     return hasField(
         file,
         line,
         text,
-        name -> FIELDS.contains(name) || name.equals(HeaderLineParser.VERSION_FIELD));
+        name ->
+            FIELDS.contains(name)
+                || name.equals(HeaderLineParser.VERSION_FIELD)
+                || name.equals(GapMark.FIELD));
   }
 
   /** Returns whether the object on a line has a field whose name is {@code wanted}. */
@@ -89,7 +94,14 @@ final class EventLineParser {
       throws TraceException {
     try (JsonLine json = new JsonLine(origin.file(), origin.line(), text)) {
       EventLineParser event = new EventLineParser(json, causes);
-      json.object("event", event::field);
+      json.object(
+          "event",
+          name -> {
+            if (name.equals(GapMark.FIELD)) {
+              throw TraceException.inconclusive(origin, GapMark.problem(json.string(name)));
+            }
+            event.field(name);
+          });
       Steps steps = event.steps();
       json.end();
       return new TraceEvent(

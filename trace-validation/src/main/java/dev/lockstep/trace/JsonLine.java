@@ -13,6 +13,7 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.trace.internal.ExactIntegers;
+import dev.lockstep.trace.internal.syntax.NotJsonException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +146,9 @@ public final class JsonLine implements AutoCloseable {
   public void object(String what, FieldReader reader) throws TraceException {
     if (token() != JsonToken.START_OBJECT) {
       if (token() == JsonToken.START_ARRAY && parser.getParsingContext().getParent().inRoot()) {
-        throw fail(PREFIX.matcher(text).lookingAt() ? NOT_JSON : ARRAY, null);
+        throw PREFIX.matcher(text).lookingAt()
+            ? fail(NOT_JSON, new NotJsonException(null))
+            : fail(ARRAY, null);
       }
       throw unexpected(what, "a JSON object");
     }
@@ -462,14 +465,16 @@ public final class JsonLine implements AutoCloseable {
         e instanceof JsonProcessingException json && json.getLocation() != null
             ? json.getLocation()
             : parser.currentLocation();
+    Optional<String> specific =
+        e instanceof JsonEOFException && continuesOnNextLine() && !wholeFile
+            ? Optional.of(explainLines())
+            : notANumber(e).or(() -> Optional.ofNullable(explain(e)));
     return new TraceException(
         file,
         line + Math.max(location.getLineNr(), 1) - 1,
         Math.max(location.getColumnNr(), 0),
-        e instanceof JsonEOFException && continuesOnNextLine() && !wholeFile
-            ? explainLines()
-            : notANumber(e).orElseGet(() -> explain(e)),
-        e);
+        specific.orElseGet(() -> notJson(e)),
+        specific.isPresent() ? e : new NotJsonException(e));
   }
 
   /**
@@ -511,7 +516,8 @@ public final class JsonLine implements AutoCloseable {
             + " FILE` converts the file";
   }
 
-  private String explain(IOException e) {
+  /** Explains an error, unless the text is no JSON at all. */
+  private @Nullable String explain(IOException e) {
     if (e instanceof JsonEOFException) {
       return wholeFile
           ? "the file ends inside a JSON object"
@@ -533,6 +539,11 @@ public final class JsonLine implements AutoCloseable {
           + Nearest.shortened(message.substring("Duplicate field ".length()))
           + "; keep one";
     }
+    return null;
+  }
+
+  private String notJson(IOException e) {
+    String message = e instanceof JsonProcessingException json ? json.getOriginalMessage() : "";
     return (wholeFile ? "this is not JSON" : NOT_JSON)
         + (message.isEmpty() ? "" : " (" + firstSentence(message) + ")");
   }

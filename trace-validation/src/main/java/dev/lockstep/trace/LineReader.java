@@ -1,5 +1,6 @@
 package dev.lockstep.trace;
 
+import dev.lockstep.trace.internal.gap.GapMark;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -216,7 +217,7 @@ public final class LineReader implements Closeable {
   public Optional<String> next(EventTest test) throws TraceException {
     while (readLine()) {
       lineNumber++;
-      String text = decode();
+      String text = GapMark.withoutTornEvent(decode());
       if (text.isBlank()) {
         continue;
       }
@@ -262,7 +263,7 @@ public final class LineReader implements Closeable {
       return Optional.empty();
     }
     lineNumber++;
-    String text = decode();
+    String text = GapMark.withoutTornEvent(decode());
     endsInsideLine =
         !lineEnded
             && (!text.stripTrailing().endsWith("}") || EmbeddedEventFinder.endsInsideObject(text));

@@ -34,7 +34,7 @@ public final class Advice {
       case Reason.NotEnabled step when EventLineIndex.wording(step).isPresent() ->
           "look at what the implementation did at these lines, and whether the log has all events"
               + " of all nodes from the start, in their order.";
-      case Reason.NotEnabled step when ArgumentSuggestions.appearsIn(step.note()) ->
+      case Reason.NotEnabled step when step.conjuncts().isEmpty() ->
           "either the implementation took this step too early or with a wrong argument, or an event"
               + " before it is missing from the log, or a constant in the configuration is too"
               + " small.";

@@ -64,11 +64,6 @@ final class ArgumentSuggestions {
         : new ArgumentSuggestions(spec, logged, nodes).note(instances, isSample);
   }
 
-  /** Returns whether {@code note} suggests arguments other than the logged ones. */
-  static boolean appearsIn(String note) {
-    return note.contains("with other arguments");
-  }
-
   private String note(List<ActionCall> instances, boolean isSample) {
     List<ActionCall> enabled = new ArrayList<>();
     int tried = 0;

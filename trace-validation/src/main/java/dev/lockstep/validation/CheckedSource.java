@@ -31,6 +31,7 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
   private final EventLineIndex lines;
   private final SortedSet<String> observed = new TreeSet<>();
   private boolean hasNamedAction;
+  private long events;
   private Optional<TraceException> readFailure = Optional.empty();
 
   CheckedSource(TraceSource source, Spec spec, EventLineIndex lines) {
@@ -68,6 +69,7 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
         }
       }
       lines.add(event);
+      events++;
       hasNamedAction |= !event.steps().calls().isEmpty();
     }
     return spec instanceof SpecWithLatitude wider ? next.map(wider::withAmounts) : next;
@@ -83,6 +85,11 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
       readFailure = Optional.of(e);
       return Optional.empty();
     }
+  }
+
+  /** Returns whether the log cannot be read beyond this number of events. */
+  boolean breaksOffAfter(long count) {
+    return readFailure.isPresent() && count == events;
   }
 
   /** Returns the error that ended the reading of the run before its last line, if any. */

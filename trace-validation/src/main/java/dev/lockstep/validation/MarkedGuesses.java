@@ -1,8 +1,11 @@
 package dev.lockstep.validation;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.internal.guess.GuessingSource;
+import dev.lockstep.validation.internal.ValidationReason;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -13,23 +16,24 @@ final class MarkedGuesses {
 
   private MarkedGuesses() {}
 
-  static Validation judge(Validation found, List<? extends GuessingSource> sources) {
+  static Optional<Diagnostic> reason(Validation found, List<? extends GuessingSource> sources) {
     List<Integer> lines =
         sources.stream().flatMap(source -> source.markedLines().stream()).distinct().toList();
     if (lines.isEmpty()) {
-      return found;
+      return Optional.empty();
     }
     String finding =
         found.verdict() == Verdict.HOLDS
             ? "the spec accepts the log"
             : "the spec rejects "
                 + found.stopped().map(stop -> "line " + stop.event().line()).orElse("the log");
-    return found.inconclusive(
-        ("%s, but this rests on guesses that are still marked in the mapping (%s %s); check each"
-                + " \"guess\" and delete it")
-            .formatted(
-                finding,
-                lines.size() == 1 ? "line" : "lines",
-                lines.stream().map(String::valueOf).collect(Collectors.joining(", "))));
+    return Optional.of(
+        ValidationReason.GUESSED_MAPPING.with(
+            ("%s, but this rests on guesses that are still marked in the mapping (%s %s); check"
+                    + " each \"guess\" and delete it")
+                .formatted(
+                    finding,
+                    lines.size() == 1 ? "line" : "lines",
+                    lines.stream().map(String::valueOf).collect(Collectors.joining(", ")))));
   }
 }

@@ -1,8 +1,12 @@
 package dev.lockstep.validation;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.guess.Doubt;
 import dev.lockstep.trace.internal.guess.GuessingSource;
+import dev.lockstep.validation.internal.ValidationReason;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Turns a violation into an inconclusive result if the log's reader had to guess the meaning of
@@ -13,14 +17,14 @@ final class ReaderDoubts {
   private ReaderDoubts() {}
 
   /**
-   * Returns {@code found}, or an inconclusive copy if a guess may have caused the violation.
+   * Returns a reason for an inconclusive verdict if a guess may have caused the violation.
    *
    * @param readsAhead whether the logs may have been read beyond the event at which the run stopped
    */
-  static Validation judge(
+  static Optional<Diagnostic> reason(
       Validation found, List<? extends TraceSource> sources, boolean readsAhead) {
     if (found.stopped().isEmpty()) {
-      return found;
+      return Optional.empty();
     }
     Validation.Stop stop = found.stopped().get();
     boolean isMerged = sources.size() > 1;
@@ -36,7 +40,19 @@ final class ReaderDoubts {
                     || dependsOnLater
                     || doubt.origin().line() <= stop.event().line())
         .findFirst()
-        .map(doubt -> found.inconclusive(doubt.sentence(isMerged)))
-        .orElse(found);
+        .map(doubt -> code(doubt, sources).with(doubt.sentence(isMerged)));
+  }
+
+  private static ValidationReason code(Doubt doubt, List<? extends TraceSource> sources) {
+    boolean isLastLine =
+        sources.stream()
+            .anyMatch(
+                source ->
+                    source instanceof GuessingSource guessing
+                        && guessing
+                            .lastLine()
+                            .filter(last -> last.doubt().equals(doubt))
+                            .isPresent());
+    return isLastLine ? ValidationReason.UNENDED_LINE : ValidationReason.AMBIGUOUS_LOG;
   }
 }

@@ -1,10 +1,12 @@
 package dev.lockstep.validation;
 
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
+import dev.lockstep.validation.internal.ValidationWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +37,8 @@ final class ValidationWarnings {
    *
    * @param isComplete whether the variables that no event observes need no warning
    */
-  List<String> of(Verdict verdict, Outcome outcome, boolean isComplete) {
-    List<String> warnings = new ArrayList<>();
+  List<Diagnostic> of(Verdict verdict, Outcome outcome, boolean isComplete) {
+    List<Diagnostic> warnings = new ArrayList<>();
     if (verdict == Verdict.HOLDS) {
       addUnobserved(warnings, outcome, isComplete);
       addUndetermined(warnings, outcome);
@@ -46,12 +48,14 @@ final class ValidationWarnings {
     addLeftOut(warnings);
     for (CheckedSource source : sources) {
       String log = sources.size() > 1 ? source.name() + ": " : "";
-      source.warnings().forEach(warning -> warnings.add(log + warning));
+      source
+          .warnings()
+          .forEach(warning -> warnings.add(ValidationWarning.READER.with(log + warning)));
     }
     return warnings;
   }
 
-  private void addUnobserved(List<String> warnings, Outcome outcome, boolean isComplete) {
+  private void addUnobserved(List<Diagnostic> warnings, Outcome outcome, boolean isComplete) {
     SortedSet<String> observed = new TreeSet<>();
     sources.forEach(source -> observed.addAll(source.observed()));
     List<String> never =
@@ -64,40 +68,47 @@ final class ValidationWarnings {
     boolean isRecord =
         spec.imports(GuardReason.MODULE) && observed.isEmpty() && outcome.peak() == 1;
     if (!never.isEmpty() && !isRecord && !isComplete) {
-      warnings.add("never observed, so anything goes for: " + String.join(", ", never));
+      warnings.add(
+          ValidationWarning.UNOBSERVED_VARIABLES.with(
+              "never observed, so anything goes for: " + String.join(", ", never)));
     }
     if (sources.stream().noneMatch(CheckedSource::hasNamedAction)) {
-      warnings.add("no event names its action: any action that fits the values was accepted");
+      warnings.add(
+          ValidationWarning.UNNAMED_ACTIONS.with(
+              "no event names its action: any action that fits the values was accepted"));
     }
   }
 
-  private static void addUndetermined(List<String> warnings, Outcome outcome) {
+  private static void addUndetermined(List<Diagnostic> warnings, Outcome outcome) {
     if (outcome.witnessOnly()) {
       warnings.add(
-          "the log does not determine the state: one behaviour that agrees with it was found, and"
-              + " others were not looked for");
+          ValidationWarning.UNDETERMINED_STATE.with(
+              "the log does not determine the state: one behaviour that agrees with it was found,"
+                  + " and others were not looked for"));
     } else if (outcome.nodes().size() > 1) {
       warnings.add(
-          "the log does not determine the state: the spec can be in "
-              + outcome.nodes().size()
-              + " states at its end");
+          ValidationWarning.UNDETERMINED_STATE.with(
+              "the log does not determine the state: the spec can be in "
+                  + outcome.nodes().size()
+                  + " states at its end"));
     }
   }
 
-  private static void addBrokenInvariants(List<String> warnings, Outcome outcome) {
+  private static void addBrokenInvariants(List<Diagnostic> warnings, Outcome outcome) {
     SortedSet<String> invariants = new TreeSet<>();
     outcome.nodes().stream()
         .flatMap(node -> node.broken().stream())
         .forEach(broken -> invariants.add(broken.invariant()));
     if (!invariants.isEmpty()) {
       warnings.add(
-          "some behaviours that agree with the log break "
-              + String.join(", ", invariants)
-              + ", others do not: log more to tell which one it was");
+          ValidationWarning.POSSIBLY_BROKEN.with(
+              "some behaviours that agree with the log break "
+                  + String.join(", ", invariants)
+                  + ", others do not: log more to tell which one it was"));
     }
   }
 
-  private void addFields(List<String> warnings) {
+  private void addFields(List<Diagnostic> warnings) {
     SortedSet<String> unused = new TreeSet<>();
     SortedSet<String> missing = new TreeSet<>();
     for (CheckedSource source : sources) {
@@ -105,24 +116,27 @@ final class ValidationWarnings {
       missing.addAll(source.missingFields());
     }
     if (!unused.isEmpty()) {
-      warnings.add("in the log, but not used for the verdict: " + String.join(", ", unused));
+      warnings.add(
+          ValidationWarning.UNUSED_FIELDS.with(
+              "in the log, but not used for the verdict: " + String.join(", ", unused)));
     }
     if (!missing.isEmpty()) {
       warnings.add(
-          "the mapping asks for these, but no event has them: "
-              + missing.stream()
-                  .map(
-                      field ->
-                          field
-                              + Nearest.to(field, unused)
-                                  .filter(nearest -> !nearest.equals(field))
-                                  .map(nearest -> " (did you mean " + nearest + "?)")
-                                  .orElse(""))
-                  .collect(Collectors.joining(", ")));
+          ValidationWarning.MISSING_FIELDS.with(
+              "the mapping asks for these, but no event has them: "
+                  + missing.stream()
+                      .map(
+                          field ->
+                              field
+                                  + Nearest.to(field, unused)
+                                      .filter(nearest -> !nearest.equals(field))
+                                      .map(nearest -> " (did you mean " + nearest + "?)")
+                                      .orElse(""))
+                      .collect(Collectors.joining(", "))));
     }
   }
 
-  private void addLeftOut(List<String> warnings) {
+  private void addLeftOut(List<Diagnostic> warnings) {
     SortedMap<String, Long> notModelled = new TreeMap<>();
     long notSelected = 0;
     long linesOfText = 0;
@@ -134,25 +148,30 @@ final class ValidationWarnings {
     if (!notModelled.isEmpty()) {
       long all = notModelled.values().stream().mapToLong(Long::longValue).sum();
       warnings.add(
-          all
-              + (all == 1 ? " event" : " events")
-              + " left out as not modelled: "
-              + notModelled.entrySet().stream()
-                  .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                  .limit(MAX_NAMES)
-                  .map(entry -> entry.getKey() + " " + entry.getValue())
-                  .collect(Collectors.joining(", "))
-              + (notModelled.size() > MAX_NAMES ? ", \u2026" : ""));
+          ValidationWarning.NOT_MODELLED.with(
+              all
+                  + (all == 1 ? " event" : " events")
+                  + " left out as not modelled: "
+                  + notModelled.entrySet().stream()
+                      .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                      .limit(MAX_NAMES)
+                      .map(entry -> entry.getKey() + " " + entry.getValue())
+                      .collect(Collectors.joining(", "))
+                  + (notModelled.size() > MAX_NAMES ? ", \u2026" : "")));
     }
     if (linesOfText > 0) {
       warnings.add(
-          linesOfText + (linesOfText == 1 ? " line holds" : " lines hold") + " no event: left out");
+          ValidationWarning.SKIPPED_LINES.with(
+              linesOfText
+                  + (linesOfText == 1 ? " line holds" : " lines hold")
+                  + " no event: left out"));
     }
     if (notSelected > 0) {
       warnings.add(
-          notSelected
-              + (notSelected == 1 ? " line" : " lines")
-              + " left out: not selected by the mapping's \"where\"");
+          ValidationWarning.SKIPPED_LINES.with(
+              notSelected
+                  + (notSelected == 1 ? " line" : " lines")
+                  + " left out: not selected by the mapping's \"where\""));
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.validation;
 
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.search.Line;
@@ -8,17 +10,22 @@ import dev.lockstep.search.Outcome;
 import dev.lockstep.search.Schedule;
 import dev.lockstep.search.Search;
 import dev.lockstep.search.SearchOptions;
+import dev.lockstep.search.internal.EventEvaluationException;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.tlc.internal.sessions.Requirements;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.validation.internal.AssessedOrder;
 import dev.lockstep.validation.internal.UncheckedFormulas;
+import dev.lockstep.validation.internal.ValidationReason;
+import dev.lockstep.validation.internal.ValidationWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,8 +99,11 @@ public final class Validator {
     List<CheckedSource> checked =
         sources.stream().map(source -> new CheckedSource(source, spec, lines)).toList();
     checked.getFirst().check(header);
-    return MarkedGuesses.judge(
-        new Run(checked, header, order.apply(List.copyOf(checked)), lines).validate(), checked);
+    Assessed found = new Run(checked, header, order.apply(List.copyOf(checked)), lines).validate();
+    if (order instanceof AssessedOrder caller) {
+      caller.receiver().accept(found.assessment());
+    }
+    return found.validation();
   }
 
   /**
@@ -126,11 +136,26 @@ public final class Validator {
     return starts;
   }
 
+  /** A result, with the codes of its reason and its warnings. */
+  private record Assessed(
+      Validation validation, Optional<Diagnostic> reason, List<Diagnostic> warnings) {
+
+    Assessed withDoubt(Optional<Diagnostic> doubt) {
+      return doubt.isEmpty() || validation.verdict() == Verdict.INCONCLUSIVE
+          ? this
+          : new Assessed(validation.inconclusive(doubt.get().text()), doubt, warnings);
+    }
+
+    Assessment assessment() {
+      return new Assessment(Verdicts.outcomeOf(validation.verdict()), reason, warnings);
+    }
+  }
+
   /** The validation of one run. */
   private final class Run {
     private final List<CheckedSource> sources;
     private final TraceHeader header;
-    private final Schedule schedule;
+    private final GapTracker schedule;
     private final EventLineIndex lines;
     private final long start = System.nanoTime();
     private boolean startsOutsideInit;
@@ -141,25 +166,26 @@ public final class Validator {
       this.lines = lines;
       this.sources = sources;
       this.header = header;
-      this.schedule = schedule;
+      // A single log has no event after its gap that the search could blame.
+      this.schedule = new GapTracker(schedule, sources.size() > 1 ? sources : List.of());
     }
 
-    Validation validate() throws TraceException, SpecException {
+    Assessed validate() throws TraceException, SpecException {
       Activity.update(Activity::markPrepared);
       StopExplainer stops = new StopExplainer(spec, observations, search, options.maxTime(), lines);
       List<SpecState> starts = starts(sources.getFirst(), header);
       startsOutsideInit =
           !header.start().isEmpty() && !new HashSet<>(initialStates).containsAll(starts);
       if (starts.isEmpty()) {
-        return result(
-            Verdict.VIOLATED,
-            new Outcome(
-                Outcome.Ending.BLOCKED, 0, List.of(), 0, 0, Optional.empty(), false, List.of()),
-            Optional.of(
-                stops.initial(
-                    sources.getFirst().name(),
-                    header,
-                    observations.started(header, initialStates))));
+        return withMarkedGuesses(
+            result(
+                Verdict.VIOLATED,
+                unsearched(),
+                Optional.of(
+                    stops.initial(
+                        sources.getFirst().name(),
+                        header,
+                        observations.started(header, initialStates)))));
       }
       if (schedule.next(schedule.start()).isEmpty() && readFailure().isEmpty()) {
         throw LogErrors.at(
@@ -170,24 +196,57 @@ public final class Validator {
                 .whyNameless()
                 .orElse("this run has no events, so there is nothing to validate"));
       }
-      Search.Decision decision =
-          search.decide(
-              schedule,
-              starts,
-              name -> sources.stream().mapToLong(source -> source.reportedOmissions(name)).sum());
+      Search.Decision decision;
+      try {
+        decision =
+            search.decide(
+                schedule,
+                starts,
+                name -> sources.stream().mapToLong(source -> source.reportedOmissions(name)).sum());
+      } catch (EventEvaluationException e) {
+        if (!schedule.hasGapWithin(Long.MAX_VALUE)) {
+          throw e;
+        }
+        return result(Verdict.INCONCLUSIVE, unsearched(), Optional.empty());
+      }
       Outcome outcome = decision.outcome();
       searchWarnings = decision.warnings();
       showsAllChanges = decision.showsAllChanges();
-      // With several logs, the unread rest of one log may contain the step that another is waiting
-      // for.
-      Validation validation =
-          readFailure().isPresent() && (sources.size() > 1 || holds(outcome))
-              ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty())
-              : decision.doubt().isPresent()
-                  ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty(), decision.doubt())
-                  : validation(outcome, stops);
-      checkMapping(validation.verdict());
-      return ReaderDoubts.judge(validation, sources, options.lookAhead());
+      boolean reachesGap = schedule.hasGapWithin(outcome.matched());
+      Assessed found;
+      if (reachesGap
+          ? !schedule.isViolatedBeforeGap(outcome)
+          : readFailure().isPresent() && holds(outcome)) {
+        found = result(Verdict.INCONCLUSIVE, outcome, Optional.empty());
+      } else if (decision.doubt().isPresent()) {
+        found =
+            result(
+                Verdict.INCONCLUSIVE,
+                outcome,
+                Optional.empty(),
+                decision.doubt().map(ValidationReason.HIDDEN_STEPS::with));
+      } else {
+        found =
+            reachesGap
+                ? failed(outcome, stops.broken(outcome, requirements, names()))
+                : validation(outcome, stops);
+      }
+      checkMapping(found.validation().verdict());
+      return withGuesses(found);
+    }
+
+    private static Outcome unsearched() {
+      return new Outcome(
+          Outcome.Ending.BLOCKED, 0, List.of(), 0, 0, Optional.empty(), false, List.of());
+    }
+
+    private Assessed withGuesses(Assessed found) {
+      return withMarkedGuesses(
+          found.withDoubt(ReaderDoubts.reason(found.validation(), sources, options.lookAhead())));
+    }
+
+    private Assessed withMarkedGuesses(Assessed found) {
+      return found.withDoubt(MarkedGuesses.reason(found.validation(), sources));
     }
 
     private static boolean holds(Outcome outcome) {
@@ -232,18 +291,19 @@ public final class Validator {
       }
     }
 
-    private Validation validation(Outcome outcome, StopExplainer stops)
+    private Assessed validation(Outcome outcome, StopExplainer stops)
         throws TraceException, SpecException {
       if (outcome.ending() == Outcome.Ending.BLOCKED
           && !lines.importsWording()
           && sources.stream().allMatch(source -> source.whyNameless().isEmpty())) {
-        Validation unexplained =
-            result(Verdict.VIOLATED, outcome, stops.withoutReason(outcome, schedule, names()));
+        Assessed unexplained =
+            withGuesses(
+                result(Verdict.VIOLATED, outcome, stops.withoutReason(outcome, schedule, names())));
         Activity.update(
-            activity ->
-                activity.setProvisional(
-                    MarkedGuesses.judge(
-                        ReaderDoubts.judge(unexplained, sources, options.lookAhead()), sources)));
+            activity -> {
+              activity.setProvisional(unexplained.assessment());
+              activity.setProvisional(unexplained.validation());
+            });
       }
       Activity.enter("the result was explained");
       return switch (outcome.ending()) {
@@ -257,38 +317,53 @@ public final class Validator {
       };
     }
 
-    private Validation failed(Outcome outcome, Validation.Stop stop) {
+    private Assessed failed(Outcome outcome, Validation.Stop stop) {
       // Prefer the message of the stop, because it can cite earlier lines.
       Optional<String> unsupported =
           StopExplainer.unsupported(stop.reason())
               .or(outcome::budget)
               .or(() -> StopExplainer.beyondBounds(spec, stop));
       return unsupported.isPresent()
-          ? result(Verdict.INCONCLUSIVE, outcome, Optional.empty(), unsupported)
+          ? result(
+              Verdict.INCONCLUSIVE,
+              outcome,
+              Optional.empty(),
+              unsupported.map(ValidationReason.UNSUPPORTED_STEP::with))
           : result(Verdict.VIOLATED, outcome, Optional.of(stop));
     }
 
-    private Validation result(Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
-      return result(verdict, outcome, stop, outcome.budget());
+    private Assessed result(Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
+      ValidationReason code =
+          outcome.ending() == Outcome.Ending.EXHAUSTED
+              ? ValidationReason.BUDGET
+              : ValidationReason.UNSUPPORTED_STEP;
+      return result(verdict, outcome, stop, outcome.budget().map(code::with));
     }
 
-    private Validation result(
+    private Assessed result(
         Verdict verdict,
         Outcome outcome,
         Optional<Validation.Stop> stop,
-        Optional<String> whyInconclusive) {
-      return new Validation(
-          verdict,
-          outcome.matched(),
-          verdict == Verdict.VIOLATED ? stop : Optional.empty(),
-          verdict == Verdict.VIOLATED ? Optional.empty() : stop,
-          verdict == Verdict.INCONCLUSIVE ? whyInconclusive.or(this::readFailure) : whyInconclusive,
-          sample(verdict, outcome),
-          outcome.nodes().size(),
-          outcome.peak(),
-          outcome.examined(),
-          warnings(verdict, outcome, stop),
-          Duration.ofNanos(System.nanoTime() - start));
+        Optional<Diagnostic> whyInconclusive) {
+      Optional<Diagnostic> reason =
+          verdict == Verdict.INCONCLUSIVE
+              ? whyInconclusive.or(() -> readFailure().map(ValidationReason.INCOMPLETE_LOG::with))
+              : whyInconclusive;
+      List<Diagnostic> warnings = warnings(verdict, outcome, stop);
+      Validation validation =
+          new Validation(
+              verdict,
+              outcome.matched(),
+              verdict == Verdict.VIOLATED ? stop : Optional.empty(),
+              verdict == Verdict.VIOLATED ? Optional.empty() : stop,
+              reason.map(Diagnostic::text),
+              sample(verdict, outcome),
+              outcome.nodes().size(),
+              outcome.peak(),
+              outcome.examined(),
+              Diagnostic.texts(warnings),
+              Duration.ofNanos(System.nanoTime() - start));
+      return new Assessed(validation, reason, warnings);
     }
 
     /**
@@ -303,33 +378,35 @@ public final class Validator {
           .toList();
     }
 
-    private List<String> warnings(
+    private List<Diagnostic> warnings(
         Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
       // The recorder of a catalog protocol leaves out the variables that only its extensions
       // change.
       boolean isComplete = header.protocol().isPresent() && showsAllChanges && outcome.peak() == 1;
-      List<String> warnings =
+      List<Diagnostic> warnings =
           new ArrayList<>(new ValidationWarnings(spec, sources).of(verdict, outcome, isComplete));
-      warnings.addAll(searchWarnings);
+      searchWarnings.stream().map(ValidationWarning.SEARCH::with).forEach(warnings::add);
       if (verdict != Verdict.VIOLATED) {
         warnings.addAll(UncheckedFormulas.warnings(requirements, options.checkInvariants()));
       }
       if (startsOutsideInit) {
         warnings.addFirst(
-            "the run begins in a state that is not an initial state of the spec, with the log's"
-                + " values for "
-                + header.start().keySet().stream()
-                    .map(Place::variable)
-                    .distinct()
-                    .collect(Collectors.joining(", "))
-                + "; whether the spec can reach this state was not checked");
+            ValidationWarning.ASSUMED_START.with(
+                "the run begins in a state that is not an initial state of the spec, with the log's"
+                    + " values for "
+                    + header.start().keySet().stream()
+                        .map(Place::variable)
+                        .distinct()
+                        .collect(Collectors.joining(", "))
+                    + "; whether the spec can reach this state was not checked"));
       }
       long others = stop.map(blocked -> blocked.prefix().others()).orElse(0L);
       if (others > 0) {
         warnings.add(
-            "the longest prefix is one of "
-                + (others + 1)
-                + " that are equally long: other orders of the events stop at other events");
+            ValidationWarning.ORDER.with(
+                "the longest prefix is one of "
+                    + (others + 1)
+                    + " that are equally long: other orders of the events stop at other events"));
       }
       return warnings;
     }

@@ -32,8 +32,8 @@ final class EarlierLog {
   }
 
   /**
-   * Checks {@code file}, and truncates a last line that a crash left unfinished. No call of {@link
-   * Event#record} has returned for such a line, and no reader accepts it.
+   * Checks {@code file}, and replaces an unfinished last event with the mark of a gap. An
+   * unfinished header is removed.
    *
    * @throws IOException if the file is not a log, in which case it is left unchanged
    */
@@ -52,11 +52,51 @@ final class EarlierLog {
                 + LineEncoder.HEADER_START);
       }
       long end = endOfLastLine(channel);
-      channel.truncate(end);
+      boolean isHeader = Arrays.equals(read(channel, end, wanted.length), wanted);
+      if (end < channel.size() && !isHeader) {
+        replaceTail(channel, end, LineEncoder.gap("the process ended before it was written"));
+      } else {
+        channel.truncate(end);
+      }
       return new EarlierLog(file, end == 0);
     } catch (NoSuchFileException e) {
       return new EarlierLog(file, true);
     }
+  }
+
+  /**
+   * Writes the mark of a gap after the last whole line of {@code file}. If the disk has no room for
+   * the mark, the file is left with an unfinished line, which readers also treat as a loss.
+   */
+  static void markGap(Path file, byte[] mark) throws IOException {
+    // An interrupt would close the channel.
+    boolean wasInterrupted = Thread.interrupted();
+    try (SeekableByteChannel channel =
+        Files.newByteChannel(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      long end = endOfLastLine(channel);
+      try {
+        replaceTail(channel, end, mark);
+      } catch (IOException e) {
+        if (channel.size() == end) {
+          channel.truncate(Math.max(0, end - "}\n".length()));
+        }
+        throw e;
+      }
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private static void replaceTail(SeekableByteChannel channel, long from, byte[] line)
+      throws IOException {
+    ByteBuffer bytes = ByteBuffer.wrap(line);
+    channel.position(from);
+    while (bytes.hasRemaining()) {
+      channel.write(bytes);
+    }
+    channel.truncate(from + line.length);
   }
 
   boolean isEmpty() {

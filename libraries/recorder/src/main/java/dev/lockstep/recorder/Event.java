@@ -32,6 +32,9 @@ public final class Event {
   /** The event that a disabled log returns for every step. It ignores all calls. */
   static final Event OFF = new Event(null, null);
 
+  /** The log of the event that each thread has begun and not yet recorded. */
+  private static final ThreadLocal<@Nullable TraceLog> UNFINISHED = new ThreadLocal<>();
+
   final @Nullable String action;
   List<@Nullable Object> arguments = List.of();
   Map<String, @Nullable Object> state = Map.of();
@@ -53,9 +56,25 @@ public final class Event {
   Event(@Nullable NodeRecorder node, @Nullable String action) {
     this.node = node;
     this.action = action;
+    if (node != null) {
+      UNFINISHED.set(node.log());
+    }
     if (action != null) {
       addPart("the name of the action", () -> LogValues.requireEncodable(action));
     }
+  }
+
+  /**
+   * Marks a gap if the calling thread is building an event, and returns {@code refusal}. The static
+   * methods that compute the parts of an event call this, because their exception ends the
+   * statement that would have recorded the event.
+   */
+  static IllegalArgumentException abandon(IllegalArgumentException refusal) {
+    TraceLog log = UNFINISHED.get();
+    if (log != null) {
+      log.markGap(refusal);
+    }
+    return refusal;
   }
 
   /** Adds the next argument of the action. Pass null for an argument that was not observed. */
@@ -132,7 +151,11 @@ public final class Event {
   /** States that the step received a message that carried {@code stamp}. */
   public Event received(Stamp stamp) {
     if (node != null) {
-      receivedStamp = receivedStamp.merge(stamp);
+      try {
+        receivedStamp = receivedStamp.merge(stamp);
+      } catch (RuntimeException e) {
+        reject(node, e);
+      }
     }
     return this;
   }
@@ -151,6 +174,7 @@ public final class Event {
     if (node == null) {
       return Stamp.NONE;
     }
+    UNFINISHED.set(null);
     if (recorded) {
       node.log()
           .report(
@@ -177,12 +201,21 @@ public final class Event {
     try {
       piece.add();
     } catch (BadValueException e) {
-      isInvalid = true;
       String event = action == null ? "an event" : action;
-      node.log()
-          .report(new IllegalArgumentException(event + ", " + place + ": " + e.getMessage(), e));
+      reject(node, new IllegalArgumentException(event + ", " + place + ": " + e.getMessage(), e));
+    } catch (RuntimeException e) {
+      reject(node, e);
+    } catch (Error e) {
+      node.log().markGap(e);
+      throw e;
     }
     return this;
+  }
+
+  private void reject(NodeRecorder owner, RuntimeException problem) {
+    isInvalid = true;
+    UNFINISHED.set(null);
+    owner.log().report(problem);
   }
 
   /** An operation that adds a part to the event, and fails if the part is invalid. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -16,6 +17,10 @@ final class LineEncoder {
   /** The prefix of every header line. No event begins with it. */
   static final String HEADER_START = "{\"lockstep-trace\"";
 
+  /** The prefix of every event line. */
+  static final byte[] EVENT_START = "{\"node\":".getBytes(StandardCharsets.UTF_8);
+
+  private static final int MAX_CAUSE_LENGTH = 300;
   private static final JsonFactory FACTORY = new JsonFactory();
 
   private static final int INITIAL_BUFFER_BYTES = 512;
@@ -117,6 +122,18 @@ final class LineEncoder {
     }
     bytes.write('\n');
     return bytes.toByteArray();
+  }
+
+  /** Returns the line that marks the loss of an event. */
+  static byte[] gap(String cause) {
+    StringBuilder line = new StringBuilder("{\"lockstep-gap\":\"");
+    // The cause may quote the very text that could not be encoded, so only plain ASCII is kept.
+    cause
+        .chars()
+        .limit(MAX_CAUSE_LENGTH)
+        .map(c -> c == '"' ? '\'' : c < ' ' || c > '~' || c == '\\' ? '?' : c)
+        .forEach(line::appendCodePoint);
+    return line.append("\"}\n").toString().getBytes(StandardCharsets.UTF_8);
   }
 
   private static void writeListField(JsonGenerator json, String name, List<?> values)

@@ -73,7 +73,10 @@ public final class LogBuilder {
     return this;
   }
 
-  /** Buffers up to {@code bytes} bytes of lines in memory. A crash loses the buffered lines. */
+  /**
+   * Buffers up to {@code bytes} bytes of lines in memory. A crash loses the buffered lines. A
+   * {@linkplain #open file} shows this loss, but a {@linkplain #to stream} does not.
+   */
   public LogBuilder buffered(int bytes) {
     if (bytes <= 0) {
       throw new IllegalArgumentException("a buffer has 1 byte or more, not " + bytes);
@@ -85,8 +88,9 @@ public final class LogBuilder {
   /**
    * Sets a handler for the first error, which is called in the thread in which the error occurs. It
    * receives an {@link IOException} for a failed write, an {@link IllegalArgumentException} for an
-   * invalid value, or an {@link IllegalStateException} for an event after the log was closed. From
-   * then on, the log writes nothing and throws nothing. Without a handler, errors are thrown.
+   * invalid value, or an {@link IllegalStateException} for an event after the log was closed. The
+   * log marks the loss. From then on, it writes nothing and throws nothing. Without a handler,
+   * errors are thrown.
    */
   public LogBuilder onError(Consumer<? super Exception> errorHandler) {
     handler = errorHandler;
@@ -114,8 +118,8 @@ public final class LogBuilder {
 
   /**
    * Opens a log in {@code file}. The file must not exist, unless {@link #appendRun} or {@link
-   * #continueRun} was called. In those cases, a last line that a crash left unfinished is
-   * truncated. Only one log at a time may write to a file.
+   * #continueRun} was called. In those cases, an event that a crash left unfinished is replaced
+   * with the mark of a gap. Only one log at a time may write to a file.
    *
    * @throws FileAlreadyExistsException if the file exists and must not
    * @throws IOException if the file cannot be written, or is not a log to which this one can be
@@ -127,7 +131,8 @@ public final class LogBuilder {
       try {
         return start(
             Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            header);
+            header,
+            file);
       } catch (FileAlreadyExistsException e) {
         FileAlreadyExistsException refused =
             new FileAlreadyExistsException(
@@ -142,10 +147,11 @@ public final class LogBuilder {
     OutputStream output =
         Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     if (existing == ExistingFilePolicy.NEW_RUN || earlier.isEmpty()) {
-      return start(output, header);
+      return start(output, header, file);
     }
     try {
-      return new TraceLog(output, bufferBytes, vectors, handler, earlier.stamps(header));
+      return new TraceLog(
+          new LineWriter(output, file, bufferBytes), vectors, handler, earlier.stamps(header));
     } catch (IOException e) {
       output.close();
       throw e;
@@ -158,10 +164,11 @@ public final class LogBuilder {
    * @throws IOException if the header cannot be written, even if there is an error handler
    */
   public TraceLog to(OutputStream output) throws IOException {
-    return start(output, header());
+    return start(output, header(), null);
   }
 
-  private TraceLog start(OutputStream output, byte[] header) throws IOException {
+  private TraceLog start(OutputStream output, byte[] header, @Nullable Path file)
+      throws IOException {
     try {
       output.write(header);
       output.flush();
@@ -170,7 +177,7 @@ public final class LogBuilder {
         throw e;
       }
     }
-    return new TraceLog(output, bufferBytes, vectors, handler, Map.of());
+    return new TraceLog(new LineWriter(output, file, bufferBytes), vectors, handler, Map.of());
   }
 
   private byte[] header() throws IOException {

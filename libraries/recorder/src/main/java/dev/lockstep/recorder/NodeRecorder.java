@@ -118,6 +118,9 @@ public final class NodeRecorder {
       return null;
     } catch (IOException | IllegalStateException e) {
       return e;
+    } catch (RuntimeException | Error e) {
+      log.markGap(e);
+      throw e;
     }
   }
 

@@ -76,8 +76,9 @@ public final class Stamp {
       }
       return of(Long.parseLong(parts[0]), vector);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new IllegalArgumentException(
-          "not a stamp: \"" + text + "\"; expected a text such as 7,rm1=2,tm=4", e);
+      throw Event.abandon(
+          new IllegalArgumentException(
+              "not a stamp: \"" + text + "\"; expected a text such as 7,rm1=2,tm=4", e));
     }
   }
 

@@ -1,16 +1,14 @@
 package dev.lockstep.recorder;
 
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.Flushable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,22 +31,20 @@ import org.jspecify.annotations.Nullable;
  * but not a loss of power. A {@linkplain LogBuilder#buffered buffered} log keeps lines in memory
  * until its buffer is full, and a crash loses those lines.
  *
- * <p><b>Errors.</b> A log is always a prefix of the run and has no gaps, because a missing event
- * makes a correct run look wrong. So nothing more is written after a failed write, and every later
- * {@link Event#record} throws. If the log has an {@linkplain LogBuilder#onError error handler}, the
- * handler is called once instead, nothing is thrown, and the program continues without its log.
+ * <p><b>Errors.</b> If an event is lost, for example because it has an invalid value, the log gets
+ * a line that marks the gap. A validation ends at that line, and never holds. No event is written
+ * after a failed write, and every later {@link Event#record} throws. If the log has an {@linkplain
+ * LogBuilder#onError error handler}, the handler is called once instead, nothing is thrown, and the
+ * program continues without its log.
  *
  * <p>This class is thread-safe.
  */
 public final class TraceLog implements Closeable, Flushable {
 
-  private static final TraceLog NONE = new TraceLog(null, 0, false, null, Map.of());
+  private static final TraceLog NONE = new TraceLog(null, false, null, Map.of());
 
-  private final ReentrantLock lock = new ReentrantLock();
   private final ConcurrentMap<String, NodeRecorder> nodes = new ConcurrentHashMap<>();
-  private final @Nullable OutputStream output;
-  private final int bufferBytes;
-  private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+  private final @Nullable LineWriter output;
   private final boolean vectors;
   private final @Nullable Consumer<? super Exception> handler;
   private final Map<String, Stamp> earlier;
@@ -56,24 +52,18 @@ public final class TraceLog implements Closeable, Flushable {
   /** Whether the handler has been called with an error, after which nothing is written. */
   private final AtomicBoolean ended = new AtomicBoolean();
 
-  private @Nullable IOException broken;
-  private boolean closed;
-
   /**
    * Creates a log.
    *
    * @param output the destination, or null for a disabled log
-   * @param bufferBytes the size of the buffer, or 0 for no buffer
    * @param earlier the stamp of each node's last event in the run that this log continues
    */
   TraceLog(
-      @Nullable OutputStream output,
-      int bufferBytes,
+      @Nullable LineWriter output,
       boolean vectors,
       @Nullable Consumer<? super Exception> handler,
       Map<String, Stamp> earlier) {
     this.output = output;
-    this.bufferBytes = bufferBytes;
     this.vectors = vectors;
     this.handler = handler;
     this.earlier = Map.copyOf(earlier);
@@ -105,7 +95,7 @@ public final class TraceLog implements Closeable, Flushable {
     try {
       return PlaceSyntax.of(variable, path);
     } catch (BadValueException e) {
-      throw new IllegalArgumentException(variable + ": " + e.getMessage(), e);
+      throw Event.abandon(new IllegalArgumentException(variable + ": " + e.getMessage(), e));
     }
   }
 
@@ -117,7 +107,10 @@ public final class TraceLog implements Closeable, Flushable {
     try {
       LogValues.requireEncodable(name);
     } catch (BadValueException e) {
-      throw new IllegalArgumentException("the name of a node: " + e.getMessage(), e);
+      IllegalArgumentException refused =
+          new IllegalArgumentException("the name of a node: " + e.getMessage(), e);
+      markGap(refused);
+      throw refused;
     }
     if (isDisabled()) {
       // The whole program shares the disabled log, which must not accumulate the names of all
@@ -163,35 +156,26 @@ public final class TraceLog implements Closeable, Flushable {
     return ended.get();
   }
 
-  /**
-   * Writes {@code line} whole or not at all, as far as this process can tell.
-   *
-   * @throws IOException if this write or an earlier one failed
-   * @throws IllegalStateException if the log is closed
-   */
+  /** See {@link LineWriter#write}. */
   void write(byte[] line) throws IOException {
-    lock.lock();
-    try {
-      if (closed) {
-        throw new IllegalStateException("the log is closed; this event came too late");
-      }
-      if (bufferBytes == 0) {
-        writeToStream(line);
-        return;
-      }
-      if (buffer.size() + line.length > bufferBytes) {
-        drain();
-      }
-      buffer.writeBytes(line);
-    } finally {
-      lock.unlock();
+    if (output != null) {
+      output.write(line);
+    }
+  }
+
+  /** Marks that an event was lost because of {@code problem}. */
+  void markGap(Throwable problem) {
+    if (output != null) {
+      output.markGap(Objects.toString(problem.getMessage(), problem.toString()));
     }
   }
 
   /**
-   * Passes the first problem to the error handler, or throws the problem if there is no handler.
+   * Marks a gap. Then passes the first problem to the error handler, or throws the problem if there
+   * is no handler.
    */
   void report(Exception problem) {
+    markGap(problem);
     if (handler == null) {
       if (problem instanceof IOException failed) {
         throw new UncheckedIOException("the log could not be written: " + problem, failed);
@@ -204,57 +188,12 @@ public final class TraceLog implements Closeable, Flushable {
   }
 
   private void finish(boolean isClosing) {
-    if (output == null) {
-      return;
-    }
-    IOException problem = null;
-    lock.lock();
     try {
-      if (closed) {
-        return;
-      }
-      closed = isClosing;
-      try (OutputStream last = isClosing ? output : OutputStream.nullOutputStream()) {
-        // The failure of an earlier write has already been reported.
-        if (broken == null) {
-          drain();
-        }
-        last.flush();
+      if (output != null) {
+        output.finish(isClosing);
       }
     } catch (IOException e) {
-      problem = e;
-    } finally {
-      lock.unlock();
-    }
-    if (problem != null) {
-      report(problem);
-    }
-  }
-
-  private void drain() throws IOException {
-    if (buffer.size() > 0) {
-      writeToStream(buffer.toByteArray());
-      buffer.reset();
-    }
-  }
-
-  /** Writes whole lines to the stream. If that fails, part of them may have been written. */
-  private void writeToStream(byte[] lines) throws IOException {
-    if (broken != null) {
-      throw new IOException("this log ended when a write failed: " + broken.getMessage(), broken);
-    }
-    if (output == null) {
-      return;
-    }
-    try {
-      output.write(lines);
-      output.flush();
-    } catch (IOException e) {
-      broken = e;
-      throw e;
-    } catch (RuntimeException e) {
-      broken = new IOException(e.toString(), e);
-      throw broken;
+      report(e);
     }
   }
 }

@@ -106,8 +106,9 @@ class BadValuesTest {
         .withMessageContaining("C");
     event.record();
     assertThat(ValidatedLogLines.of(bytes))
-        .as("an event with something bad is not written")
-        .hasSize(1);
+        .as("an event with something bad is replaced with a mark")
+        .map(line -> line.has("lockstep-gap"))
+        .containsExactly(false, true);
   }
 
   @Test
@@ -149,7 +150,9 @@ class BadValuesTest {
     assertThatIllegalStateException()
         .isThrownBy(event::record)
         .withMessageContaining("each step is an event of its own");
-    assertThat(ValidatedLogLines.of(bytes)).hasSize(2);
+    assertThat(ValidatedLogLines.of(bytes))
+        .map(line -> line.has("lockstep-gap"))
+        .containsExactly(false, false, true);
   }
 
   @Test

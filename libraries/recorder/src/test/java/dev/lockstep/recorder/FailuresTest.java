@@ -50,7 +50,7 @@ class FailuresTest {
   }
 
   @Test
-  void a_failed_write_throws_and_nothing_is_written_after_it() throws IOException {
+  void a_failed_write_throws_and_only_a_mark_is_written_after_it() throws IOException {
     Disk disk = new Disk(2);
     TraceLog log = TraceLog.of("S").to(disk);
     NodeRecorder node = log.node("n");
@@ -64,6 +64,7 @@ class FailuresTest {
         .isThrownBy(() -> node.event("C").record())
         .withMessageContaining("ended when a write failed: no space left");
     assertThat(disk.bytes).hasToString(afterFailure);
+    assertThat(afterFailure).endsWith("{\"lockstep-gap\":\"a write failed\"}\n");
     assertThat(node.send()).as("what is not written has no number").isEqualTo(first);
 
     log.close();
@@ -87,7 +88,7 @@ class FailuresTest {
     assertThat(log.isOn()).isFalse();
     assertThat(second).isEqualTo(first);
     assertThat(third).as("what was heard is still passed on").hasToString("9,m=4,n=1");
-    assertThat(disk.writes).isEqualTo(3);
+    assertThat(disk.writes).as("the header, two events and the mark").isEqualTo(4);
   }
 
   @Test
@@ -108,8 +109,8 @@ class FailuresTest {
         .asString()
         .startsWith("B, v: ");
     assertThat(ValidatedLogLines.of(bytes))
-        .extracting(line -> line.path("action").asText())
-        .containsExactly("", "A");
+        .extracting(line -> line.has("lockstep-gap") ? "gap" : line.path("action").asText())
+        .containsExactly("", "A", "gap");
   }
 
   @Test

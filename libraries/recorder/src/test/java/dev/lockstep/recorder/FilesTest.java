@@ -9,7 +9,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +43,7 @@ class FilesTest {
 
   private List<String> actions() throws IOException {
     return ValidatedLogLines.of(file).stream()
-        .map(line -> line.path("action").asText("header"))
+        .map(line -> line.has("lockstep-gap") ? "gap" : line.path("action").asText("header"))
         .toList();
   }
 
@@ -93,7 +95,7 @@ class FilesTest {
   }
 
   @Test
-  void a_line_that_a_crash_left_unfinished_is_cut_off() throws IOException {
+  void a_line_that_a_crash_left_unfinished_becomes_a_gap() throws IOException {
     for (LogBuilder builder : List.of(log().appendRun(), log().continueRun())) {
       Files.deleteIfExists(file);
       record(log(), file, "A");
@@ -103,7 +105,7 @@ class FilesTest {
 
       record(builder, file, "B");
 
-      assertThat(actions()).startsWith("header", "A").endsWith("B").doesNotContain("x");
+      assertThat(actions()).startsWith("header", "A", "gap").endsWith("B").doesNotContain("x");
     }
   }
 
@@ -157,5 +159,65 @@ class FilesTest {
     }
 
     assertThat(actions()).containsExactly("header", "A", "B");
+  }
+
+  @Test
+  void every_refusal_leaves_a_mark_in_every_mode() throws IOException {
+    List<Consumer<TraceLog>> losses =
+        List.of(
+            log -> log.node("n").event("B").arg(1.5).record(),
+            log -> log.node("n").event("B").observe("\uD83D\"\n", 1).record(),
+            log -> log.node("n").event("B").sent(new String[1]).record(),
+            log -> log.node("n").event("B").observe(TraceLog.place("v", 1.5), 1).record(),
+            log -> log.node("n").event("B").received(Stamp.parse("?")).record(),
+            log -> log.node("\uD83D").event("B").record(),
+            log -> {
+              log.close();
+              log.node("n").event("B").record();
+            });
+    List<Exception> errors = new ArrayList<>();
+    for (Consumer<TraceLog> loss : losses) {
+      for (LogBuilder builder : List.of(log(), log().buffered(1_000), log().onError(errors::add))) {
+        Files.deleteIfExists(file);
+        errors.clear();
+        try (TraceLog log = builder.open(file)) {
+          log.node("n").event("A").record();
+          loss.accept(log);
+        } catch (RuntimeException e) {
+          errors.add(e);
+        }
+
+        assertThat(errors).hasSize(1);
+        assertThat(actions()).as("after %s", errors).containsExactly("header", "A", "gap");
+      }
+    }
+  }
+
+  @Test
+  void a_crash_leaves_a_gap_only_if_events_were_buffered() throws IOException {
+    Path live = folder.resolve("live.ndjson");
+    try (TraceLog log = log().buffered(1_000).open(live)) {
+      log.node("n").event("A").record();
+      log.flush();
+      Files.copy(live, file);
+      record(log().continueRun(), file, "C");
+      assertThat(actions()).containsExactly("header", "A", "C");
+
+      log.node("n").event("B").record();
+      Files.write(file, Files.readAllBytes(live));
+      record(log().continueRun(), file, "C");
+      assertThat(actions()).containsExactly("header", "A", "gap", "C");
+    }
+  }
+
+  @Test
+  void a_late_event_does_not_mark_the_run_of_another_log() throws IOException {
+    TraceLog first = log().onError(problem -> {}).open(file);
+    first.close();
+    record(log().appendRun(), file, "A");
+
+    first.node("n").event("Late").record();
+
+    assertThat(actions()).containsExactly("header", "header", "A");
   }
 }

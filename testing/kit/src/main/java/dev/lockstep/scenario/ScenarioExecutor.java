@@ -249,7 +249,9 @@ final class ScenarioExecutor<M> implements AutoCloseable {
     }
     List<String> lines = new ArrayList<>();
     if (allowed.isEmpty()) {
-      lines.add("FORBIDDEN by the spec: " + falseGuard(from, call.toString(), call.name()));
+      lines.add(
+          "FORBIDDEN by the spec: "
+              + whyImpossible(falseGuard(from, call.toString(), call.name())));
     } else {
       lines.add("FORBIDDEN by the spec; here the code, there the spec:");
       ScenarioNotation.changes(view.values(step.target()), allowed.getFirst().target().values())
@@ -272,7 +274,11 @@ final class ScenarioExecutor<M> implements AutoCloseable {
                   .orElse(""));
     }
     checkInstance(block, name);
-    String why = falseGuard(view.state(world), block.command(), name);
+    Optional<String> guard = falseGuard(view.state(world), block.command(), name);
+    String why = whyImpossible(guard);
+    if (audience.orElse(null) instanceof DetailedAudience detailed) {
+      detailed.isImpossible(asWritten(block, name), guard);
+    }
     audience.ifPresent(listener -> listener.refuses(asWritten(block, name), why));
     return List.of("impossible: " + why);
   }
@@ -314,19 +320,24 @@ final class ScenarioExecutor<M> implements AutoCloseable {
     }
   }
 
-  /** Describes the first guard of an action that is false. */
-  private String falseGuard(SpecState state, String call, String name) throws SpecException {
+  private static String whyImpossible(Optional<String> falseGuard) {
+    return falseGuard.map(guard -> "not " + guard).orElse("nothing leads to it");
+  }
+
+  /** Returns the text of the first guard of an action that is false. */
+  private Optional<String> falseGuard(SpecState state, String call, String name)
+      throws SpecException {
     for (ActionExplanation explanation : spec.explain(state, named(name))) {
       if (ScenarioNotation.areEquivalent(
           withoutQuotes(explanation.call().toString()), withoutQuotes(call))) {
         for (Conjunct conjunct : explanation.conjuncts()) {
           if (!conjunct.truth()) {
-            return "not " + conjunct.text();
+            return Optional.of(conjunct.text());
           }
         }
       }
     }
-    return "nothing leads to it";
+    return Optional.empty();
   }
 
   /**

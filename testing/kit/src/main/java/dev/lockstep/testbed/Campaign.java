@@ -112,7 +112,7 @@ final class Campaign<S> {
         new CheckedRun(
             folder,
             recording,
-            judge.messages(folder, recording.recordedMessages()),
+            judge.messages(folder, recording.hasRecorded()),
             judge.history(folder));
     Files.writeString(folder.resolve("report.txt"), run.text());
     return run;

@@ -30,8 +30,7 @@ record CheckedRun(
 
   /** Returns whether the run was not completed, or its messages do not fit the spec. */
   boolean isBroken() {
-    return recording.isBroken()
-        || messages.filter(finding -> finding.text().startsWith(Judge.UNCHECKABLE)).isPresent();
+    return recording.isBroken() || messages.filter(Finding::isUncheckable).isPresent();
   }
 
   /** Returns whether a check that is violated in {@code other} is violated in this run too. */

@@ -1,11 +1,7 @@
 package dev.lockstep.testbed;
 
 import dev.lockstep.catalog.Catalog;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.corpus.RunReport;
-import dev.lockstep.evidence.CauseFinder;
-import dev.lockstep.evidence.Causes;
+import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.history.HistoryReader;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.Operation;
@@ -15,17 +11,16 @@ import dev.lockstep.history.linearizability.Linearizability;
 import dev.lockstep.history.linearizability.LinearizabilityReport;
 import dev.lockstep.history.picture.Picture;
 import dev.lockstep.history.picture.Words;
+import dev.lockstep.logcheck.internal.LogValidation;
+import dev.lockstep.logcheck.internal.RunResult;
+import dev.lockstep.logcheck.internal.ValidationRequest;
+import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.mapping.Mapping;
-import dev.lockstep.report.Report;
-import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
-import dev.lockstep.trace.TraceReader;
-import dev.lockstep.trace.TraceSource;
-import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
 import java.io.IOException;
@@ -45,18 +40,37 @@ final class Judge implements AutoCloseable {
    * The result of one check.
    *
    * @param line the line of the log at which the check found a violation, or 0
+   * @param isUncheckable whether the spec or the glue has prevented the check
    */
-  record Finding(Verdict verdict, String text, long line) {
+  record Finding(Verdict verdict, String text, long line, boolean isUncheckable) {
+
+    Finding(Verdict verdict, String text, long line) {
+      this(verdict, text, line, /* isUncheckable= */ false);
+    }
+
+    static Finding uncheckable(Exception cause) {
+      return new Finding(
+          Verdict.INCONCLUSIVE,
+          "they cannot be checked: " + cause.getMessage(),
+          0,
+          /* isUncheckable= */ true);
+    }
+
+    /** Returns a copy with further lines below its text. */
+    Finding with(List<String> details) {
+      return new Finding(
+          verdict,
+          details.stream().map(detail -> "\n  " + detail).collect(Collectors.joining("", text, "")),
+          line,
+          isUncheckable);
+    }
+
     static Finding inconclusive(String text) {
       return new Finding(Verdict.INCONCLUSIVE, text, 0);
     }
   }
 
-  /** The beginning of a finding whose cause is the spec or the glue, and not the run. */
-  static final String UNCHECKABLE = "they cannot be checked: ";
-
   private static final int MAX_SHOWN_OPERATIONS = 8;
-  private static final int MAX_CALL_LENGTH = 100;
 
   private final Settings settings;
   private final Mapping mapping;
@@ -111,99 +125,59 @@ final class Judge implements AutoCloseable {
         : SpecSource.ofModule(module, List.of());
   }
 
-  /** Checks the messages in a folder. For a violation, it also writes an HTML report. */
-  Optional<Finding> messages(Path folder, int recordedMessages) throws IOException {
+  /**
+   * Checks the messages in a folder. For a violation, it also writes an HTML report.
+   *
+   * @param hasRecorded whether the library has recorded anything, as opposed to only the test bed
+   */
+  Optional<Finding> messages(Path folder, boolean hasRecorded)
+      throws IOException, InterruptedException {
     if (specs.isEmpty()) {
       return Optional.empty();
     }
-    if (recordedMessages == 0) {
-      return Optional.of(Finding.inconclusive("none was recorded; implement Library.record"));
-    }
-    Path log = folder.resolve(Run.MESSAGES);
     try {
-      Finding finding =
-          finding(
-              new LogValidator(specs.get(), mapping, SearchOptions.DEFAULT)
-                  .validate(log.toString(), () -> open(log)));
-      if (finding.verdict() != Verdict.VIOLATED) {
-        return Optional.of(finding);
+      ValidationResult result =
+          LogValidation.run(
+              ValidationRequest.of(specs.get())
+                  .logs(List.of(folder.resolve(Run.MESSAGES)))
+                  .mapping(mapping)
+                  .build());
+      if (result.assessment().outcome() == Outcome.VIOLATED) {
+        return Optional.of(withReport(result, folder.resolve("messages.html")));
       }
-      String causes = explain(specs.get(), log, folder.resolve("messages.html"));
-      return Optional.of(new Finding(Verdict.VIOLATED, finding.text() + causes, finding.line()));
+      if (!hasRecorded) {
+        return Optional.of(Finding.inconclusive("none was recorded; implement Library.record"));
+      }
+      return Optional.of(
+          result
+              .error()
+              .map(Finding::uncheckable)
+              .orElseGet(() -> finding(result.runs().getFirst())));
     } catch (SpecException e) {
-      return Optional.of(Finding.inconclusive(UNCHECKABLE + e.getMessage()));
+      return Optional.of(Finding.uncheckable(e));
     }
   }
 
-  private TraceSource open(Path log) throws TraceException {
-    return mapping.hasLayout()
-        ? mapping.open(log, TraceReader.DEFAULT_MAX_LINE_BYTES)
-        : TraceReader.open(log);
-  }
-
-  /** Writes the HTML report of a violated log, and returns the lines that list the causes. */
-  private String explain(RunSpecs specs, Path log, Path file) throws SpecException, IOException {
-    Report page = new Report(specs);
-    StringBuilder text = new StringBuilder();
-    page.add(
-        new LogValidator(specs, mapping, SearchOptions.DEFAULT.withPaths())
-            .validate(
-                Run.MESSAGES,
-                () -> open(log),
-                run -> {
-                  page.draw(Run.MESSAGES, run);
-                  findCauses(specs, run).map(Judge::describe).ifPresent(text::append);
-                  return true;
-                }));
-    page.write(file);
-    return text.toString();
-  }
-
-  private static Optional<Causes> findCauses(RunSpecs specs, RunReport run) throws SpecException {
+  private static Finding withReport(ValidationResult result, Path file) throws IOException {
+    Finding finding = finding(result.runs().getFirst());
     try {
-      return new CauseFinder(SearchOptions.DEFAULT)
-          .find(specs.spec(run.header(), Run.MESSAGES), run.validation());
-    } catch (TraceException e) {
-      throw new IllegalStateException("a run was validated, but its spec is unknown", e);
+      result.report().write(file);
+      return finding;
+    } catch (SpecException e) {
+      return finding.with(List.of("There is no HTML report: " + e.getMessage()));
     }
   }
 
-  private static String describe(Causes causes) {
-    StringBuilder text = new StringBuilder("\n  the violation depends on these events");
-    text.append(causes.complete() ? ":" : ", and perhaps on earlier ones:");
-    for (Causes.Step step : causes.steps()) {
-      String place = step.event().map(event -> "line " + event.line()).orElse("not logged");
-      String call = step.call().toString();
-      text.append("\n    ").append(place).append(": ");
-      text.append(
-          call.length() > MAX_CALL_LENGTH ? call.substring(0, MAX_CALL_LENGTH) + "..." : call);
-    }
-    return text.toString();
-  }
-
-  private static Finding finding(LogReport report) {
-    if (!report.errors().isEmpty()) {
-      return Finding.inconclusive(UNCHECKABLE + report.errors().getFirst().getMessage());
-    }
-    Validation validation = report.runs().getFirst().validation();
-    if (validation.verdict() == Verdict.HOLDS) {
-      return validation.matched() == 0
-          ? Finding.inconclusive("no message is a step of the spec")
-          : new Finding(
-              Verdict.HOLDS, "the spec allows all " + validation.matched() + " events", 0);
-    }
-    Optional<Validation.Stop> stop = validation.stopped();
-    if (validation.verdict() != Verdict.VIOLATED || stop.isEmpty()) {
-      return Finding.inconclusive(
-          "only %d events could be checked: %s"
-              .formatted(validation.matched(), validation.exhausted().orElse("the search ended")));
-    }
-    Reason reason = stop.get().reason();
-    long line = stop.get().event().line();
-    String text = "line " + line + " of " + Run.MESSAGES + ": " + reason.sentence();
-    return reason instanceof Reason.UnknownAction || reason instanceof Reason.UnknownArgument
-        ? Finding.inconclusive(text)
-        : new Finding(Verdict.VIOLATED, text, line);
+  private static Finding finding(RunResult run) {
+    Validation validation = run.validation();
+    long line = validation.stopped().map(stop -> stop.event().line()).orElse(0);
+    String summary =
+        switch (validation.verdict()) {
+          case HOLDS -> "the spec allows all " + validation.matched() + " events";
+          case VIOLATED -> "line " + line + " of " + Run.MESSAGES;
+          case INCONCLUSIVE -> "only " + validation.matched() + " events could be checked";
+        };
+    return new Finding(validation.verdict(), summary, line).with(run.explanation());
   }
 
   /** Checks the history in a folder. For a violation, it also writes a picture. */

@@ -87,7 +87,7 @@ public final class Node {
 
   /** Records an action of the spec that is not a message, such as {@code ChangeMembers}. */
   public void step(String action, Object... arguments) {
-    run.transport.record(this, List.of(Message.stepLine(action, List.of(arguments))));
+    run.transport.step(this, action, arguments);
   }
 
   /** Returns the loopback port on which this node must listen. It is the same after a restart. */

@@ -30,6 +30,7 @@ final class RunConductor<S> {
    * @param enabledPatterns the patterns from which random faults were chosen
    * @param problems the reasons why the run cannot hold
    * @param isBroken whether the run could not be completed
+   * @param hasRecorded whether the library has recorded events for the spec
    * @param operations a description of the clients' successes and failures
    */
   record Recording(
@@ -37,7 +38,7 @@ final class RunConductor<S> {
       Set<String> enabledPatterns,
       List<String> problems,
       boolean isBroken,
-      int recordedMessages,
+      boolean hasRecorded,
       String operations) {}
 
   /** The time that a node has to start before the next one starts, in case it waits for others. */
@@ -132,7 +133,7 @@ final class RunConductor<S> {
         player.enabled(),
         problems,
         isBroken,
-        run.transport.recordedMessages(),
+        run.transport.hasRecorded(),
         "%d operations succeeded and %d failed".formatted(run.successes(), run.clients.failures()));
   }
 

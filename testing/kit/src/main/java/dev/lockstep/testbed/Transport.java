@@ -1,6 +1,8 @@
 package dev.lockstep.testbed;
 
+import dev.lockstep.testbed.internal.JsonLines;
 import dev.lockstep.testbed.internal.Parcel;
+import dev.lockstep.trace.internal.gap.GapMark;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +34,38 @@ final class Transport {
   private final Map<Channel, Executor> receivers = new ConcurrentHashMap<>();
   private final Map<Integer, CompletableFuture<Object>> calls = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
+  private volatile boolean hasSteps;
 
   Transport(Run<?> run) {
     this.run = run;
   }
 
-  /** Returns the number of messages that the library has described for the spec. */
-  int recordedMessages() {
-    return recorded.get();
+  /**
+   * Returns whether the library has recorded events for the spec. Raft cannot be judged without its
+   * messages.
+   */
+  boolean hasRecorded() {
+    return recorded.get() > 0 || (hasSteps && !run.settings.isRaft());
+  }
+
+  /** Records a step of the library that is not a message. */
+  void step(Node node, String action, Object... arguments) {
+    try {
+      if (record(node, List.of(Message.stepLine(action, List.of(arguments))))) {
+        hasSteps = true;
+      }
+    } catch (RuntimeException | Error e) {
+      // The library may swallow the exception.
+      if (!node.isStopped()) {
+        abortAtGap("Node.step failed for " + action, e);
+      }
+      throw e;
+    }
+  }
+
+  private void abortAtGap(String problem, Throwable cause) {
+    run.messages.append(List.of(JsonLines.text(Map.of(GapMark.FIELD, problem))));
+    run.abort(problem, cause);
   }
 
   void send(Node sender, String to, Object body) {
@@ -122,7 +148,7 @@ final class Transport {
       run.library().record(message);
       return true;
     } catch (Exception | Error e) {
-      run.abort("record failed for " + message, e);
+      abortAtGap("record failed for " + message, e);
       return false;
     }
   }

@@ -66,4 +66,9 @@ public abstract class DerivedSource implements TraceSource, GuessingSource {
   public Optional<Doubt> doubt() {
     return GuessingSource.doubtOf(source);
   }
+
+  @Override
+  public Optional<LastLine> lastLine() {
+    return source instanceof GuessingSource guessing ? guessing.lastLine() : Optional.empty();
+  }
 }

@@ -98,7 +98,7 @@ final class JsonObjectFinder {
             ? TraceException.inconclusive(
                 new Origin(reading.file().name(), line.number()),
                 "the log ends inside the JSON object that begins here, so it was cut off")
-            : reading.fail(e.position, e.problem());
+            : reading.fail(e.position, e.problem(), e.getCause());
       }
       return findInText(whole);
     }
@@ -182,7 +182,7 @@ final class JsonObjectFinder {
       throws TraceException {
     if (reading.shape().mentionsAnchor(text) || OtlpBatches.isPartOfBatch(text)) {
       throw broken
-          .map(e -> reading.fail(e.position, e.problem()))
+          .map(e -> reading.fail(e.position, e.problem(), e.getCause()))
           .orElseGet(
               () ->
                   reading.fail(

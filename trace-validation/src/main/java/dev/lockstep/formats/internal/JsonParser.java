@@ -1,10 +1,12 @@
 package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.internal.syntax.NotJsonException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lenient parser for JSON as loggers write it. Only a broken structure is an error. The result
@@ -29,8 +31,8 @@ final class JsonParser {
     final int index;
     final transient LogPosition position;
 
-    SyntaxException(String problem, int index, LogPosition position) {
-      super(problem, null, false, false);
+    SyntaxException(String problem, int index, LogPosition position, @Nullable Throwable cause) {
+      super(problem, cause, false, false);
       this.index = index;
       this.position = position;
     }
@@ -262,10 +264,14 @@ final class JsonParser {
   }
 
   private SyntaxException expected(String description) {
-    return syntaxError("this is not JSON: " + description + " is expected here");
+    return new SyntaxException(
+        "this is not JSON: " + description + " is expected here",
+        at,
+        position(),
+        new NotJsonException(null));
   }
 
   private SyntaxException syntaxError(String problem) {
-    return new SyntaxException(problem, at, position());
+    return new SyntaxException(problem, at, position(), null);
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.syntax.NotJsonException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -234,10 +235,12 @@ final class LineRecords implements LazySource<LogRecord> {
       return;
     }
     String problem;
+    Throwable cause = null;
     if (syntax == FormatDescription.Named.LOGFMT) {
       problem = "this is not logfmt, as the log's events are; " + ReadContext.ONLY_EVENTS;
     } else if (syntax == FormatDescription.Named.JSON || line.text().contains("{\"")) {
       problem = "this is not JSON; one JSON object per line is expected";
+      cause = new NotJsonException(null);
     } else {
       problem =
           "this is neither JSON, nor logfmt, nor the header of a table with the column "
@@ -248,7 +251,7 @@ final class LineRecords implements LazySource<LogRecord> {
               + ReadContext.ONLY_EVENTS;
     }
     reading.checkLineEnds(line);
-    reading.skipOrReject(line, line.position(0), problem);
+    reading.skipOrReject(line, line.position(0), problem, cause);
   }
 
   private TraceException ambiguousSyntax(LogPosition position, String problem) {

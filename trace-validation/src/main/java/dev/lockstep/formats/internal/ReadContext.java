@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that is shared by the stages that read one log.
@@ -77,8 +78,13 @@ record ReadContext(
 
   /** Skips a line that is not a record, or rejects it if the log is not mixed with other text. */
   void skipOrReject(LogLine line, LogPosition position, String problem) throws TraceException {
+    skipOrReject(line, position, problem, null);
+  }
+
+  void skipOrReject(LogLine line, LogPosition position, String problem, @Nullable Throwable cause)
+      throws TraceException {
     if (!isMixed()) {
-      throw fail(position, problem);
+      throw fail(position, problem, cause);
     }
     file.leaveOut();
     if (!line.ended()
@@ -94,6 +100,10 @@ record ReadContext(
 
   TraceException fail(LogPosition position, String problem) {
     return position.fail(file.name(), problem);
+  }
+
+  TraceException fail(LogPosition position, String problem, @Nullable Throwable cause) {
+    return new TraceException(file.name(), position.line(), position.column(), problem, cause);
   }
 
   /** Rejects a record that has grown beyond the maximum length of a line. */

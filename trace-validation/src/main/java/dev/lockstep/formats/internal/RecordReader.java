@@ -2,6 +2,7 @@ package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.gap.GapMark;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,7 +80,14 @@ public final class RecordReader {
         return record;
       }
       hadRecord = true;
-      split(record.get(), ready);
+      Json gap = record.get().fields().values().get(GapMark.FIELD);
+      if (gap == null) {
+        split(record.get(), ready);
+      } else {
+        reading
+            .guesses()
+            .reportDamage(record.get().line(), GapMark.problem(gap.asText().orElse("")));
+      }
     }
     return Optional.of(ready.remove());
   }
@@ -139,6 +147,9 @@ public final class RecordReader {
   }
 
   private boolean hasEvent(LogRecord batch) throws TraceException {
+    if (batch.fields().values().containsKey(GapMark.FIELD)) {
+      return true;
+    }
     List<LogRecord> parts = new ArrayList<>();
     split(batch, parts);
     for (LogRecord part : parts) {

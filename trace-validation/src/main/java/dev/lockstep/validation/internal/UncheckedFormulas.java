@@ -1,5 +1,6 @@
 package dev.lockstep.validation.internal;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.internal.sessions.Requirements;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,20 +15,22 @@ public final class UncheckedFormulas {
    * Returns warnings that name the invariants and properties of the configuration that the search
    * has not checked.
    */
-  public static List<String> warnings(Requirements requirements, boolean checksInvariants) {
-    List<String> warnings = new ArrayList<>();
+  public static List<Diagnostic> warnings(Requirements requirements, boolean checksInvariants) {
+    List<Diagnostic> warnings = new ArrayList<>();
     if (!checksInvariants && !requirements.conditions().isEmpty()) {
       warnings.add(
-          "not checked, because invariants are turned off: "
-              + requirements.conditions().stream()
-                  .map(Requirements.Condition::description)
-                  .distinct()
-                  .collect(Collectors.joining(", ")));
+          ValidationWarning.INVARIANTS_OFF.with(
+              "not checked, because invariants are turned off: "
+                  + requirements.conditions().stream()
+                      .map(Requirements.Condition::description)
+                      .distinct()
+                      .collect(Collectors.joining(", "))));
     }
     if (!requirements.unchecked().isEmpty()) {
       warnings.add(
-          "not checked, because a log is checked only state by state and step by step: "
-              + String.join(", ", requirements.unchecked()));
+          ValidationWarning.UNCHECKABLE_PROPERTIES.with(
+              "not checked, because a log is checked only state by state and step by step: "
+                  + String.join(", ", requirements.unchecked())));
     }
     return warnings;
   }

@@ -1,7 +1,9 @@
 package dev.lockstep.scenario.internal;
 
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
+import java.util.Optional;
 
 /** A listener that an audience of a scenario may also implement, to learn more about each step. */
 public interface DetailedAudience {
@@ -19,4 +21,7 @@ public interface DetailedAudience {
    * taken.
    */
   void forbids();
+
+  /** Called for an impossible step, with the text of its first false guard if it has one. */
+  default void isImpossible(ActionCall action, Optional<String> falseGuard) {}
 }

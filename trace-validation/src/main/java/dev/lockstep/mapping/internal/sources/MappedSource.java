@@ -45,6 +45,9 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
   /** The events that were read ahead to find the constants and the start state of the run. */
   private final Deque<TraceEvent> ahead = new ArrayDeque<>();
 
+  /** The damage at which reading ahead has ended. It is reported after the events before it. */
+  private Optional<TraceException> damage = Optional.empty();
+
   public MappedSource(TraceSource source, EventTranslator translator) {
     this.source = source;
     this.translator = translator;
@@ -106,6 +109,7 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
   @Override
   public Optional<TraceHeader> nextRun() throws TraceException {
     ahead.clear();
+    damage = Optional.empty();
     Optional<TraceHeader> header = source.nextRun();
     if (header.isEmpty()) {
       return header;
@@ -132,7 +136,7 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
   private TraceHeader withConstants(TraceHeader header) throws TraceException {
     LoggedConstants constants = translator.constants(header);
     while (constants.needsMoreEvents()) {
-      TraceEvent event = source.nextEvent().orElse(null);
+      TraceEvent event = read().orElse(null);
       if (event == null) {
         break;
       }
@@ -147,7 +151,19 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
   }
 
   private Optional<TraceEvent> advance() throws TraceException {
-    return ahead.isEmpty() ? source.nextEvent() : Optional.of(ahead.remove());
+    return ahead.isEmpty() ? read() : Optional.of(ahead.remove());
+  }
+
+  private Optional<TraceEvent> read() throws TraceException {
+    try {
+      return damage.isPresent() ? Optional.empty() : source.nextEvent();
+    } catch (TraceException e) {
+      if (!e.isInconclusive()) {
+        throw e;
+      }
+      damage = Optional.of(e);
+      return Optional.empty();
+    }
   }
 
   /** Translates a header of trace format v1 into the names and values of the spec. */
@@ -172,6 +188,11 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
     while (true) {
       Optional<TraceEvent> event = advance();
       if (event.isEmpty()) {
+        if (damage.isPresent()) {
+          TraceException end = damage.get();
+          damage = Optional.empty();
+          throw end;
+        }
         translator.endRun();
         return event;
       }

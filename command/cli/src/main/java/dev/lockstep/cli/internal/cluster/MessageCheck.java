@@ -4,20 +4,22 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.validate.LogCheck;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.store.RunFolder;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.RunReport;
 import dev.lockstep.history.HistoryVerdict;
+import dev.lockstep.logcheck.internal.RunResult;
+import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.ValidationWarning;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * Validates the messages of a cluster run against a spec. A message that the spec does not
@@ -26,38 +28,39 @@ import java.util.stream.Stream;
 final class MessageCheck {
 
   /**
-   * Matches the warnings that every run gets, because the cluster itself adds times, {@code init}
-   * and the clients' messages to the log. They appear only in the details, since otherwise no node
-   * could pass {@code --strict}.
+   * The warnings that every run gets, because the cluster itself adds times, {@code init} and the
+   * clients' messages to the log. They appear only in the details, since otherwise no node could
+   * pass {@code --strict}.
    */
-  private static final Pattern UNAVOIDABLE_WARNINGS =
-      Pattern.compile(
-          "in the log, but not used for the verdict:|\\d+ events? left out as not modelled:");
+  private static final Set<Diagnostic.Code> UNAVOIDABLE_WARNINGS =
+      Set.of(ValidationWarning.UNUSED_FIELDS, ValidationWarning.NOT_MODELLED);
 
   private MessageCheck() {}
 
   static Judgement judge(JudgeOptions options, RunFolder folder, Duration budget) {
     String spec = options.specName().orElseThrow();
     try (LogCheck check = options.logCheck(folder, budget)) {
-      return judge(spec, check, check.validate());
+      return judge(spec, check.validate());
     } catch (SpecException e) {
       return unchecked(spec, InputException.of(e));
     } catch (IOException e) {
       return unchecked(spec, InputException.ofFile(folder.messages(), e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return unchecked(spec, InputException.of("the check was interrupted"));
     } catch (InputException e) {
       return unchecked(spec, e);
     }
   }
 
-  private static Judgement judge(String spec, LogCheck check, LogReport report) {
+  private static Judgement judge(String spec, ValidationResult report) {
     if (report.error().isPresent()) {
       return unchecked(spec, InputException.of(report.error().get()));
     }
-    Verdict worst = report.verdict().orElseThrow();
+    Verdict worst = Verdicts.of(report.assessment().outcome());
     if (worst != Verdict.HOLDS) {
       return stopped(
           spec,
-          check,
           report.runs().stream()
               .filter(run -> run.validation().verdict() == worst)
               .findFirst()
@@ -68,7 +71,7 @@ final class MessageCheck {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "no message is a step of " + spec);
     }
     List<String> details =
-        report.runs().stream().flatMap(run -> check.explanation(run).stream()).distinct().toList();
+        report.runs().stream().flatMap(run -> run.explanation().stream()).distinct().toList();
     return new Judgement(
         HistoryVerdict.HOLDS,
         spec + " allows all " + TextFormats.count(steps, "event"),
@@ -77,15 +80,15 @@ final class MessageCheck {
         report.runs().stream().flatMap(run -> warnings(run).stream()).distinct().toList());
   }
 
-  private static List<String> warnings(RunReport run) {
-    return Stream.concat(run.warnings().stream(), run.validation().warnings().stream())
-        .filter(warning -> !UNAVOIDABLE_WARNINGS.matcher(warning).lookingAt())
-        .map(warning -> "messages: " + warning)
+  private static List<String> warnings(RunResult run) {
+    return run.assessment().warnings().stream()
+        .filter(warning -> !UNAVOIDABLE_WARNINGS.contains(warning.code()))
+        .map(warning -> "messages: " + warning.text())
         .toList();
   }
 
-  private static Judgement stopped(String spec, LogCheck check, RunReport run) {
-    List<String> details = check.explanation(run);
+  private static Judgement stopped(String spec, RunResult run) {
+    List<String> details = run.explanation();
     Optional<Validation.Stop> stop = run.validation().stopped();
     if (run.validation().verdict() != Verdict.VIOLATED || stop.isEmpty()) {
       return new Judgement(

@@ -8,9 +8,6 @@ import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.corpus.RunReport;
 import dev.lockstep.evidence.Corruption;
 import dev.lockstep.evidence.CorruptionReport;
 import dev.lockstep.evidence.Coverage;
@@ -18,6 +15,10 @@ import dev.lockstep.evidence.SameReason;
 import dev.lockstep.evidence.Shrinker;
 import dev.lockstep.evidence.Shrunk;
 import dev.lockstep.evidence.StateSpace;
+import dev.lockstep.logcheck.internal.LogResult;
+import dev.lockstep.logcheck.internal.LogValidation;
+import dev.lockstep.logcheck.internal.RunResult;
+import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -28,7 +29,6 @@ import dev.lockstep.trace.WholeFile;
 import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -131,32 +131,30 @@ final class AnalysisOptions {
 
   /** Runs the requested analyses, and prints their results or adds them to {@code document}. */
   void run(
-      List<LogReport> logs,
-      LogValidator validator,
-      TraceOptions input,
-      RunSpecs specs,
+      List<LogResult> logs,
+      ValidationRequest request,
       CommandOutput output,
       Optional<ObjectNode> document)
       throws InputException, TraceException, SpecException, IOException, InterruptedException {
+    RunSpecs specs = request.specs();
     if (engine == Engine.TLC || emit.isPresent()) {
-      if (!input.search().hidden().isNone()) {
+      if (!request.search().hidden().isNone()) {
         throw InputException.of("--engine tlc and --emit do not support hidden actions")
             .hint("Log them, or leave these options out.");
       }
       // TLC enforces the budget of each run itself.
       output.phases().end();
-      new TlcAnalysis(input, specs, emit, engine == Engine.TLC, output, document)
-          .run(logs, validator);
+      new TlcAnalysis(request, emit, engine == Engine.TLC, output, document).run(logs);
     }
     if (coverage) {
       CoverageText.print(covered.report(spec -> stateSpace(specs, spec)), output, document);
     }
     if (mutate) {
-      CorruptionText.print(corrupt(logs, validator, input, output), seed, output, document);
+      CorruptionText.print(corrupt(logs, request, output), seed, output, document);
     }
     if (shrink.isPresent()) {
       ShrunkText.print(
-          shrink(logs, validator, input, output, shrink.get()),
+          shrink(logs, request, output, shrink.get()),
           shrink.get(),
           specs.stepNames(),
           output,
@@ -170,24 +168,23 @@ final class AnalysisOptions {
   }
 
   private CorruptionReport corrupt(
-      List<LogReport> logs, LogValidator validator, TraceOptions input, CommandOutput output)
+      List<LogResult> logs, ValidationRequest request, CommandOutput output)
       throws InputException, TraceException, SpecException, IOException, InterruptedException {
-    SearchOptions options = input.search();
-    Corruption.Plan plan =
-        new Corruption.Plan(seed, mutateMax, Duration.ofSeconds(input.budgetSeconds));
+    SearchOptions options = request.search();
+    Corruption.Plan plan = new Corruption.Plan(seed, mutateMax, options.maxTime());
     CorruptionReport[] all = {CorruptionReport.NONE};
     try (ProgressLine progress = output.progress()) {
-      for (LogReport done : logs) {
-        List<RunReport> runs = done.runs();
+      for (LogResult done : logs) {
+        List<RunResult> runs = done.runs();
         if (done.error().isPresent()) {
           continue;
         }
-        validator.read(
+        LogValidation.read(
+            request,
             done.name(),
-            input.log(Path.of(done.name()), input.loadMapping()),
-            (number, spec, header, events) -> {
+            (number, spec, header, events, gap) -> {
               output.phases().begin("a run was corrupted");
-              if (runs.get(number - 1).validation().verdict() == Verdict.HOLDS) {
+              if (runs.get(number - 1).found().validation().verdict() == Verdict.HOLDS) {
                 progress.show("corrupting " + done.name() + ", run " + number);
                 all[0] = all[0].and(new Corruption(spec, options, plan).corrupt(header, events));
               }
@@ -198,29 +195,25 @@ final class AnalysisOptions {
   }
 
   private Optional<Shrunk> shrink(
-      List<LogReport> logs,
-      LogValidator validator,
-      TraceOptions input,
-      CommandOutput output,
-      Path file)
+      List<LogResult> logs, ValidationRequest request, CommandOutput output, Path file)
       throws InputException, TraceException, SpecException, IOException, InterruptedException {
-    SearchOptions options = input.search();
-    Optional<LogReport> violated =
+    SearchOptions options = request.search();
+    Optional<LogResult> violated =
         logs.stream()
             .filter(done -> done.verdict().filter(Verdict.VIOLATED::equals).isPresent())
             .findFirst();
     if (violated.isEmpty()) {
       return Optional.empty();
     }
-    LogReport done = violated.get();
+    LogResult done = violated.get();
     List<Optional<Shrunk>> found = new ArrayList<>();
     try (ProgressLine progress = output.progress()) {
-      validator.read(
+      LogValidation.read(
+          request,
           done.name(),
-          input.log(Path.of(done.name()), input.loadMapping()),
-          (number, spec, header, events) -> {
+          (number, spec, header, events, gap) -> {
             output.phases().begin("the run was shrunk");
-            Verdict verdict = done.runs().get(number - 1).validation().verdict();
+            Verdict verdict = done.runs().get(number - 1).found().validation().verdict();
             if (verdict == Verdict.VIOLATED && found.isEmpty()) {
               Shrinker shrinker =
                   new Shrinker(

@@ -3,6 +3,8 @@ package dev.lockstep.cli.internal.validate;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.diagram.StepNames;
+import dev.lockstep.logcheck.internal.LoggedStepNames;
+import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecState;
@@ -50,7 +52,7 @@ final class ExplanationText {
                             .collect(Collectors.joining(", "))));
     printState(explanation);
     if (explanation.reason().isPresent()) {
-      ValidationText text = new ValidationText(output, names);
+      ValidationText text = new ValidationText(output, output::note, names);
       String start = "  It is impossible: ";
       Reason reason = explanation.reason().get();
       int room = output.columns() - start.length() - 1;

@@ -1,9 +1,8 @@
 package dev.lockstep.cli.internal.validate;
 
 import dev.lockstep.cli.internal.error.InputException;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.corpus.RunReport;
+import dev.lockstep.logcheck.internal.LogValidation;
+import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
@@ -19,7 +18,6 @@ public final class LogCheck implements AutoCloseable {
   private final TraceOptions input = new TraceOptions();
   private final Path log;
   private final RunSpecs specs;
-  private final CauseSearch causes = new CauseSearch();
 
   /**
    * Finds the spec and reads the mapping. The log need not exist yet.
@@ -43,29 +41,9 @@ public final class LogCheck implements AutoCloseable {
   }
 
   /** Validates the log. */
-  public LogReport validate() throws InputException, SpecException, IOException {
-    LogValidator.Log source = input.log(log, input.loadMapping());
-    LogReport report =
-        new LogValidator(specs, input.loadMapping(), input.search())
-            .reportingSpecErrors()
-            .validate(log.toString(), source);
-    causes.search(
-        report,
-        List.of(log),
-        (again, name, listener) -> again.validate(name, source, listener),
-        input,
-        specs,
-        () -> {});
-    return report;
-  }
-
-  /** Returns what {@code validate} prints below the verdict of a run. */
-  public List<String> explanation(RunReport run) {
-    return ValidationText.plain("", run, causes.of(log.toString(), run))
-        .lines()
-        .skip(1)
-        .map(line -> line.replaceFirst("^  ", ""))
-        .toList();
+  public ValidationResult validate()
+      throws InputException, SpecException, IOException, InterruptedException {
+    return LogValidation.run(input.request(specs, List.of(log)).build());
   }
 
   @Override

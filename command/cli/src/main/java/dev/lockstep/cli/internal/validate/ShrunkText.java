@@ -6,6 +6,8 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.evidence.Shrunk;
+import dev.lockstep.logcheck.internal.LoggedStepNames;
+import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.trace.TraceEvent;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,16 +1,17 @@
 package dev.lockstep.cli.internal.validate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.corpus.RunReport;
-import dev.lockstep.evidence.Slice;
 import dev.lockstep.evidence.Slicer;
+import dev.lockstep.logcheck.internal.LogResult;
+import dev.lockstep.logcheck.internal.LogValidation;
+import dev.lockstep.logcheck.internal.RunResult;
+import dev.lockstep.logcheck.internal.ValidationRequest;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.sessions.Requirements;
 import dev.lockstep.trace.TraceException;
-import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +26,6 @@ import picocli.CommandLine.Option;
  */
 final class SliceOption {
 
-  /** Validates a log again, or the merged logs that have this name. */
-  @FunctionalInterface
-  interface Revalidation {
-    LogReport validate(LogValidator validator, String log, LogValidator.Listener listener)
-        throws InputException, SpecException, IOException;
-  }
-
   @Option(
       names = "--slice",
       description =
@@ -41,27 +35,24 @@ final class SliceOption {
 
   /** Prints the slice or adds it to {@code document}, if {@code --slice} is given. */
   void run(
-      List<LogReport> logs,
-      Revalidation revalidation,
-      TraceOptions input,
-      RunSpecs specs,
+      List<LogResult> logs,
+      ValidationRequest request,
       CommandOutput output,
       Optional<ObjectNode> document)
-      throws InputException, SpecException, IOException {
+      throws SpecException, IOException {
     if (!wanted) {
       return;
     }
     if (document.isEmpty()) {
       output.line("");
     }
-    for (LogReport log : logs) {
-      for (RunReport run : log.runs()) {
+    for (LogResult log : logs) {
+      for (RunResult run : log.runs()) {
         if (run.validation().stopped().isEmpty()) {
           continue;
         }
-        Optional<SliceText> text =
-            slice(log.name(), run.number(), revalidation, input, specs)
-                .map(slice -> new SliceText(slice, output, specs.stepNames()));
+        output.phases().follow(Activity.READING);
+        Optional<SliceText> text = slice(log.name(), run.number(), request, output);
         String name = log.name() + (log.runs().size() == 1 ? "" : ", run " + run.number());
         if (text.isEmpty()) {
           output.note(
@@ -82,17 +73,25 @@ final class SliceOption {
     }
   }
 
-  private static Optional<Slice> slice(
-      String log, int number, Revalidation revalidation, TraceOptions input, RunSpecs specs)
-      throws InputException, SpecException, IOException {
-    Slicer slicer = new Slicer(input.search());
-    List<Slice> slices = new ArrayList<>();
-    revalidation.validate(
-        new LogValidator(specs, input.loadMapping(), slicer.options()).reportingSpecErrors(),
+  private static Optional<SliceText> slice(
+      String log, int number, ValidationRequest request, CommandOutput output)
+      throws SpecException, IOException {
+    Slicer slicer = new Slicer(request.search());
+    List<SliceText> slices = new ArrayList<>();
+    LogValidation.repeat(
+        request,
         log,
+        slicer.options(),
         run -> {
           try {
-            slicer.slice(specs.spec(run.header(), log), run.validation()).ifPresent(slices::add);
+            Spec spec = request.specs().spec(run.header(), log);
+            Requirements requirements = Requirements.of(spec);
+            slicer
+                .slice(spec, run.validation())
+                .map(
+                    slice ->
+                        new SliceText(slice, requirements, output, request.specs().stepNames()))
+                .ifPresent(slices::add);
           } catch (TraceException e) {
             throw new IllegalStateException("the spec of a run that was validated is gone", e);
           }

@@ -7,6 +7,9 @@ import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.evidence.Fact;
 import dev.lockstep.evidence.Slice;
+import dev.lockstep.logcheck.internal.LoggedStepNames;
+import dev.lockstep.logcheck.internal.ValidationText;
+import dev.lockstep.tlc.internal.sessions.Requirements;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.validation.Reason;
 import java.util.List;
@@ -22,11 +25,13 @@ final class SliceText {
   private static final int MAX_EFFECTS = 4;
 
   private final Slice slice;
+  private final Requirements requirements;
   private final CommandOutput output;
   private final StepNames names;
 
-  SliceText(Slice slice, CommandOutput output, StepNames names) {
+  SliceText(Slice slice, Requirements requirements, CommandOutput output, StepNames names) {
     this.slice = slice;
+    this.requirements = requirements;
     this.output = output;
     this.names = names;
   }
@@ -100,7 +105,7 @@ final class SliceText {
     TraceEvent event = slice.stop().event();
     return switch (slice.stop().reason()) {
       case Reason.InvariantBroken broken ->
-          (broken.sentence().contains("the invariant ") ? "The invariant " : "")
+          (slice.stop().number() > 0 && !isProperty(broken.invariant()) ? "The invariant " : "")
               + broken.invariant()
               + " reads:";
       case Reason.OrderImpossible ignored -> "The events that could come next depend on:";
@@ -175,5 +180,10 @@ final class SliceText {
         .put("place", fact.place())
         .put("relation", TextFormats.word(fact.relation()))
         .put("value", fact.value());
+  }
+
+  private boolean isProperty(String name) {
+    return requirements.conditions().stream()
+        .anyMatch(condition -> condition.isProperty() && condition.name().equals(name));
   }
 }

@@ -2,15 +2,15 @@ package dev.lockstep.cli.internal.validate;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.corpus.RunReport;
+import dev.lockstep.corpus.internal.ValidatedRun;
 import dev.lockstep.emit.CannotEmitException;
 import dev.lockstep.emit.CrossCheck;
 import dev.lockstep.emit.Emitter;
+import dev.lockstep.logcheck.internal.LogResult;
+import dev.lockstep.logcheck.internal.LogValidation;
+import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -21,12 +21,10 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.Reason;
-import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,8 +34,7 @@ import java.util.Optional;
  */
 final class TlcAnalysis {
 
-  private final TraceOptions input;
-  private final RunSpecs specs;
+  private final ValidationRequest request;
   private final Optional<Path> emitDirectory;
   private final boolean check;
   private final boolean isDraft;
@@ -54,39 +51,43 @@ final class TlcAnalysis {
    * @param check whether TLC is run on the modules
    */
   TlcAnalysis(
-      TraceOptions input,
-      RunSpecs specs,
+      ValidationRequest request,
       Optional<Path> emitDirectory,
       boolean check,
       CommandOutput output,
-      Optional<ObjectNode> document)
-      throws InputException {
-    this.isDraft = !input.loadMapping().guessLines().isEmpty();
-    this.input = input;
-    this.specs = specs;
+      Optional<ObjectNode> document) {
+    this.isDraft = !request.mapping().guessLines().isEmpty();
+    this.request = request;
     this.emitDirectory = emitDirectory;
     this.check = check;
     this.output = output;
     this.array = document.map(node -> node.putArray("tlc"));
   }
 
-  void run(List<LogReport> logs, LogValidator validator)
-      throws InputException, TraceException, SpecException, IOException, InterruptedException {
-    for (LogReport done : logs) {
+  void run(List<LogResult> logs)
+      throws TraceException, SpecException, IOException, InterruptedException {
+    for (LogResult done : logs) {
       if (done.error().isPresent()) {
         continue;
       }
       String log = done.name();
-      validator.read(
+      LogValidation.read(
+          request,
           log,
-          input.log(Path.of(log), input.loadMapping()),
-          (number, spec, header, events) ->
-              analyseRun(done.runs().get(number - 1), log, spec, header, events));
+          (number, spec, header, events, gap) -> {
+            ValidatedRun run = done.runs().get(number - 1).found();
+            if (gap.isEmpty() || run.validation().verdict() == Verdict.VIOLATED) {
+              analyseRun(run, log, spec, header, events);
+            } else {
+              // TLC would accept the events before the gap as if they were the whole run.
+              output.note(log + ": run " + number + " is incomplete, so it is not passed to TLC");
+            }
+          });
     }
   }
 
   private void analyseRun(
-      RunReport run, String log, Spec spec, TraceHeader header, List<TraceEvent> events)
+      ValidatedRun run, String log, Spec spec, TraceHeader header, List<TraceEvent> events)
       throws TraceException, SpecException, IOException, InterruptedException {
     if (emitDirectory.isPresent()) {
       String file = String.valueOf(Path.of(log).getFileName());
@@ -101,7 +102,7 @@ final class TlcAnalysis {
   }
 
   private void analyseRun(
-      RunReport run,
+      ValidatedRun run,
       String log,
       Spec spec,
       TraceHeader header,
@@ -109,15 +110,16 @@ final class TlcAnalysis {
       Path directory)
       throws TraceException, SpecException, IOException, InterruptedException {
     String name = run.number() == 1 ? log : log + ", run " + run.number();
+
     try {
-      Emitter emitter = new Emitter(spec, specs.source(header, log));
+      Emitter emitter = new Emitter(spec, request.specs().source(header, log));
       if (!check) {
         emitter.emit(header, events, Emitter.Values.PLAIN).write(directory);
         output.note(name + ": written to " + directory);
         return;
       }
       CrossCheck.Result result =
-          new CrossCheck(emitter, Duration.ofSeconds(input.budgetSeconds))
+          new CrossCheck(emitter, request.search().maxTime())
               .check(header, searchedEvents(run.validation(), events), directory);
       Optional<String> doubt =
           isDraft && result.verdict() != Verdict.INCONCLUSIVE

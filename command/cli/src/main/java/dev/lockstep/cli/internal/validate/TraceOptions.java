@@ -7,23 +7,17 @@ import dev.lockstep.catalog.UnknownNameException;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.UsageHints;
 import dev.lockstep.cli.internal.option.SpecOptions;
-import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.logcheck.internal.InputFormat;
+import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.mapping.Mapping;
-import dev.lockstep.mapping.internal.sources.ItfReader;
-import dev.lockstep.search.Hidden;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.trace.InriaReader;
-import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceReader;
-import dev.lockstep.trace.TraceSource;
-import dev.lockstep.trace.internal.LogTail;
 import dev.lockstep.validation.RunSpecs;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,23 +34,6 @@ import picocli.CommandLine.Option;
  * the budgets.
  */
 final class TraceOptions {
-
-  /** The values of {@code --input-format}. */
-  enum InputFormat {
-    /** Trace format v1. */
-    LOCKSTEP,
-    /** The format of the instrumentation library of INRIA and LORIA. */
-    INRIA,
-    /** The traces of etcd's raft library. */
-    ETCD,
-    /** The Informal Trace Format of Apalache and Quint. */
-    ITF,
-    /**
-     * Any other format, as described by the layout in a mapping file. The layout may also describe
-     * a format that is not JSON.
-     */
-    JSON
-  }
 
   @Mixin SpecOptions specOptions = new SpecOptions();
 
@@ -231,64 +207,25 @@ final class TraceOptions {
                             + "."));
   }
 
-  /** Returns the options and limits of the search. */
-  SearchOptions search() throws InputException {
+  /** Returns a request with these options. */
+  ValidationRequest.Builder request(RunSpecs specs, List<Path> logs) throws InputException {
     rejectIf(
         budgetStates < 1 || budgetSeconds < 1 || maxLineBytes < 1,
         "--budget-states, --budget-seconds and --max-line-bytes must be positive");
     rejectIf(invariants && noInvariants, "--invariants and --no-invariants do not go together");
     rejectIf(hiddenMax.orElse(0) < 0, "--hidden-max must not be negative");
-    return SearchOptions.DEFAULT
-        .withBudget(budgetStates, Duration.ofSeconds(budgetSeconds))
-        .withInvariants(!noInvariants)
-        .withHidden(
-            hidden.isEmpty()
-                ? new Hidden(
-                    loadMapping().hidden().actions(),
-                    hiddenMax.orElse(loadMapping().hidden().max()))
-                : new Hidden(new TreeSet<>(hidden), hiddenMax.orElse(1)));
-  }
-
-  /** Returns a log that opens {@code file} on demand. */
-  LogValidator.Log log(Path file, Mapping names) {
-    return () -> open(file, names);
-  }
-
-  /** Opens a log. */
-  TraceSource open(Path file, Mapping names) throws TraceException {
-    return read(LineReader.open(file, maxLineBytes), names);
-  }
-
-  /** Reads a log from a stream. Messages refer to it as {@code name}. */
-  TraceSource read(String name, InputStream input, Mapping names) throws TraceException {
-    return read(LineReader.of(name, input, maxLineBytes), names);
-  }
-
-  /** Reads a log that is still being written, following its rotations. */
-  TraceSource follow(String name, LogTail file, Mapping names) throws TraceException {
-    return read(LineReader.of(name, file, maxLineBytes).rotated(file::nextFile), names);
-  }
-
-  private TraceSource read(LineReader all, Mapping names) throws TraceException {
-    LineReader lines = onlyEvents ? all.onlyObjects() : all;
-    return switch (inputFormat) {
-      case LOCKSTEP -> names.hasLayout() ? names.open(lines) : withoutLayout(lines);
-      case ITF -> names.hasLayout() ? names.open(lines) : ItfReader.of(lines);
-      case INRIA -> InriaReader.of(lines);
-      case ETCD, JSON -> names.open(lines);
-    };
-  }
-
-  private static TraceSource withoutLayout(LineReader lines) throws TraceException {
-    try {
-      return ItfReader.recognizes(lines) ? ItfReader.of(lines) : TraceReader.of(lines);
-    } catch (TraceException e) {
-      try {
-        lines.close();
-      } catch (IOException closing) {
-        e.addSuppressed(closing);
-      }
-      throw e;
-    }
+    ValidationRequest.Builder request =
+        ValidationRequest.of(specs)
+            .logs(logs)
+            .mapping(loadMapping())
+            .format(inputFormat)
+            .maxLineBytes(maxLineBytes)
+            .onlyEvents(onlyEvents)
+            .hidden(hidden)
+            .invariants(!noInvariants)
+            .maxStates(budgetStates)
+            .maxTime(Duration.ofSeconds(budgetSeconds));
+    hiddenMax.ifPresent(request::hiddenMax);
+    return request;
   }
 }

@@ -10,17 +10,16 @@ import dev.lockstep.cli.internal.option.OpenOption;
 import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
-import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
-import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.corpus.Corpus;
 import dev.lockstep.corpus.LogFiles;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.mapping.Mapping;
+import dev.lockstep.logcheck.internal.LogResult;
+import dev.lockstep.logcheck.internal.LogValidation;
+import dev.lockstep.logcheck.internal.ValidationJson;
+import dev.lockstep.logcheck.internal.ValidationRequest;
+import dev.lockstep.logcheck.internal.ValidationResult;
+import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.report.Report;
 import dev.lockstep.report.internal.ViewSettings;
-import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -33,12 +32,10 @@ import dev.lockstep.validation.Explanation;
 import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.regex.Matcher;
@@ -158,14 +155,6 @@ public final class ValidateCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
 
-  @SuppressWarnings("NullAway.Init") // set when the logs are validated
-  private ValidationTracker tracker;
-
-  /** The reports before {@code --strict} is applied. The analyses need them in this form. */
-  private final List<LogReport> unassessed = new ArrayList<>();
-
-  private final CauseSearch causes = new CauseSearch();
-
   @Override
   public Integer call() throws Exception {
     requireJobCount("--jobs", jobs);
@@ -199,14 +188,15 @@ public final class ValidateCommand implements Callable<Integer> {
                   + " log")
           .hint("Merge the logs into one first, for example by their Lamport clocks.");
     }
-    List<LogReport> reports = Collections.synchronizedList(new ArrayList<>());
     try (RunSpecs specs = input.specs(words)) {
-      output.setPartialDocument(
-          () -> ValidationJson.addTo(output.document(), List.copyOf(reports), causes));
+      ValidationRequest request = request(files, specs);
+      ValidationTracker tracker =
+          new ValidationTracker(request, output, all || request.names().size() <= MAX_LOGS_PRINTED);
+      output.setPartialDocument(() -> ValidationJson.addTo(output.document(), tracker.reported()));
       try {
-        validate(files, specs, reports);
+        return validate(files, request, tracker);
       } catch (CancellationException e) {
-        if (!causes.wasInterrupted()) {
+        if (!tracker.wasInterrupted()) {
           throw e;
         }
         return output.phases().conclude(PhaseTracker.INTERRUPTED);
@@ -214,191 +204,73 @@ public final class ValidateCommand implements Callable<Integer> {
         output.freezePartialDocument();
       }
     }
-    return exitCode(reports);
   }
 
-  private void validate(LogFiles files, RunSpecs specs, List<LogReport> reports) throws Exception {
-    Mapping names = input.loadMapping();
-    if (report.isPresent() && specs.files().isEmpty()) {
-      checkHints(specs);
+  private ValidationRequest request(LogFiles files, RunSpecs specs) throws InputException {
+    ValidationRequest.Builder request =
+        input
+            .request(specs, files.logs())
+            .jobs(jobs)
+            .strict(rule.isStrict())
+            .drawsRuns(report.isPresent());
+    analyses.coverageCollector().ifPresent(request::coverage);
+    if (merge) {
+      Set<Path> seen = new HashSet<>();
+      for (Path log : files.logs()) {
+        if (!seen.add(log)) {
+          throw InputException.of(log + " is named twice; with --merge, each log counts once");
+        }
+      }
+      request.merge(order.orElse(Order.AUTO)).byNode(byNode);
     }
-    SearchOptions options = report.isPresent() ? input.search().withPaths() : input.search();
-    LogValidator validator =
-        new LogValidator(
-                specs,
-                names,
-                options.withProgress(
-                    matched -> Activity.update(activity -> activity.count(matched))),
-                analyses.coverageCollector())
-            .reportingSpecErrors();
-    tracker = new ValidationTracker(output.phases());
+    return request.build();
+  }
+
+  private int validate(LogFiles files, ValidationRequest request, ValidationTracker tracker)
+      throws Exception {
+    if (report.isPresent() && request.specs().files().isEmpty()) {
+      checkHints(request.specs());
+    }
     output
         .phases()
-        .onEarlyEnd((cause, members) -> reportEarlyEnd(files, specs, reports, cause, members));
-    Report page = new Report(specs);
-    if (merge) {
-      LogReport merged = assess(validateMerged(files, validator, names, page));
-      page.add(merged);
-      causes.search(
-          merged,
-          files.logs(),
-          (again, log, listener) ->
-              again.validateMerged(logs(files, names), order.orElse(Order.AUTO), byNode, listener),
-          input,
-          specs,
-          () -> noteCauseSearch(merged));
-      output.phases().begin(PhaseTracker.REPORTING);
-      reports.add(merged);
-      recordResult(merged);
-      if (!output.isJson()) {
-        new ValidationText(output, specs.stepNames()).print(merged, causes);
-      }
-    } else {
-      validate(files, validator, names, reports, page, specs);
+        .onEarlyEnd((cause, members) -> writeJUnit(tracker.reportEarlyEnd(cause, members)));
+    output.phases().end();
+    ValidationResult result;
+    try (tracker) {
+      result = LogValidation.run(request, tracker);
     }
     output.phases().begin(PhaseTracker.REPORTING);
-    boolean isWritten =
-        report.isPresent() && output.save(report.get(), () -> page.write(report.get()));
-    writeJUnit(reports);
+    boolean isWritten = false;
+    if (report.isPresent()) {
+      Report page = result.report();
+      isWritten = output.save(report.get(), () -> page.write(report.get()));
+    }
+    writeJUnit(result.logs());
     if (slice.wanted || analyses.areRequested()) {
-      cancelIfInterrupted();
+      tracker.cancelIfInterrupted();
     }
     Optional<ObjectNode> document =
-        output.isJson() ? Optional.of(document(reports)) : Optional.empty();
+        output.isJson() ? Optional.of(output.document().setAll(result.toJson())) : Optional.empty();
     if (document.isEmpty()) {
       noteLeftOut(files);
-      ValidationText.printTotal(reports, output);
+      ValidationText.printTotal(result.logs(), output);
     }
     output.phases().begin("the runs were analysed");
-    slice.run(
-        reports,
-        (again, log, listener) -> {
-          output.phases().follow(Activity.READING);
-          return merge
-              ? again.validateMerged(logs(files, names), order.orElse(Order.AUTO), byNode, listener)
-              : again.validate(log, input.log(Path.of(log), names), listener);
-        },
-        input,
-        specs,
-        output,
-        document);
+    slice.run(result.logs(), request, output, document);
     output.phases().begin("the runs were analysed");
-    analyses.run(unassessed, validator, input, specs, output, document);
+    analyses.run(result.logs(), request, output, document);
     output.phases().begin(PhaseTracker.REPORTING);
     document.ifPresent(output::print);
     if (isWritten) {
       opening.show(report.get(), output);
     }
+    return exitCode(result);
   }
 
-  private void noteCauseSearch(LogReport log) {
-    output.clearProgress();
-    output.note(log.name() + " is violated; searching for the events that caused it");
-  }
-
-  /** Skips the remaining work if a signal has ended the search for causes. */
-  private void cancelIfInterrupted() {
-    if (causes.wasInterrupted()) {
-      output.phases().end();
-      throw new CancellationException();
-    }
-  }
-
-  private LogReport assess(LogReport checked) {
-    unassessed.add(checked);
-    return FinalVerdicts.of(checked, rule);
-  }
-
-  private void writeJUnit(List<LogReport> reports) {
+  private void writeJUnit(List<LogResult> reports) {
     if (junit.isPresent()) {
       output.save(junit.get(), () -> ValidationXml.write(junit.get(), reports));
     }
-  }
-
-  /** Reports the partial result of each unfinished log, when the verb is terminated early. */
-  private void reportEarlyEnd(
-      LogFiles files, RunSpecs specs, List<LogReport> done, String cause, ObjectNode members) {
-    List<String> each = files.logs().stream().map(Path::toString).toList();
-    List<String> logs = merge ? List.of(String.join(" + ", each)) : each;
-    List<LogReport> reports = new ArrayList<>(done);
-    List<LogReport> rest =
-        logs.stream()
-            .skip(reports.size())
-            .map(log -> FinalVerdicts.of(tracker.report(log, cause), rule))
-            .toList();
-    rest.forEach(this::recordResult);
-    reports.addAll(rest);
-    if (output.isJson()) {
-      ValidationJson.addTo(members, reports, causes);
-    } else {
-      ValidationText text = new ValidationText(output, specs.stepNames());
-      rest.forEach(log -> text.print(log, causes));
-    }
-    writeJUnit(reports);
-  }
-
-  private void recordResult(LogReport result) {
-    result
-        .verdict()
-        .ifPresentOrElse(output.phases()::recordVerdict, output.phases()::recordBadInput);
-  }
-
-  private void validate(
-      LogFiles files,
-      LogValidator validator,
-      Mapping names,
-      List<LogReport> reports,
-      Report page,
-      RunSpecs specs)
-      throws SpecException, IOException, InterruptedException {
-    ValidationText text = new ValidationText(output, specs.stepNames());
-    int logs = files.logs().size();
-    output.phases().end();
-    try (ProgressLine progress = output.progress()) {
-      Corpus.validate(
-          files.logs(),
-          jobs,
-          log -> validate(validator, log, names, page),
-          checked -> {
-            LogReport result = assess(checked);
-            // The search is in no phase, because it has its own budget and cannot change a verdict.
-            output.phases().end();
-            causes.search(
-                result,
-                List.of(Path.of(result.name())),
-                (again, log, listener) ->
-                    again.validate(log, input.log(Path.of(log), names), listener),
-                input,
-                specs,
-                () -> noteCauseSearch(result));
-            output.phases().begin(PhaseTracker.REPORTING);
-            reports.add(result);
-            recordResult(result);
-            page.add(result);
-            if (!output.isJson()
-                && (all || logs <= MAX_LOGS_PRINTED || exitCode(result) != ExitCode.OK)) {
-              progress.clear();
-              text.print(result, causes);
-            }
-            if (reports.size() < logs) {
-              cancelIfInterrupted();
-            }
-            progress.show(
-                reports.size(),
-                logs,
-                TextFormats.number(reports.size()) + " of " + TextFormats.number(logs) + " logs");
-            output.phases().end();
-          });
-    }
-  }
-
-  private LogReport validate(LogValidator validator, Path log, Mapping names, Report page)
-      throws SpecException, IOException {
-    String name = log.toString();
-    return tracker.validate(
-        name,
-        listener -> validator.validate(name, input.log(log, names), listener),
-        reportListener(name, page));
   }
 
   /**
@@ -421,39 +293,6 @@ public final class ValidateCommand implements Callable<Integer> {
     ViewSettings.of(spec, source, specs.diagram());
   }
 
-  private LogValidator.Listener reportListener(String name, Report page) {
-    return run -> {
-      if (report.isPresent()) {
-        Activity.update(Activity::restart);
-        Activity.enter(PhaseTracker.REPORTING);
-        page.draw(name, FinalVerdicts.of(run, rule));
-      }
-      return true;
-    };
-  }
-
-  private SequencedMap<String, LogValidator.Log> logs(LogFiles files, Mapping names)
-      throws InputException {
-    SequencedMap<String, LogValidator.Log> logs = new LinkedHashMap<>();
-    for (Path log : files.logs()) {
-      if (logs.put(log.toString(), input.log(log, names)) != null) {
-        throw InputException.of(log + " is named twice; with --merge, each log counts once");
-      }
-    }
-    return logs;
-  }
-
-  private LogReport validateMerged(
-      LogFiles files, LogValidator validator, Mapping names, Report page)
-      throws InputException, SpecException, IOException {
-    SequencedMap<String, LogValidator.Log> logs = logs(files, names);
-    String name = String.join(" + ", logs.keySet());
-    return tracker.validate(
-        name,
-        listener -> validator.validateMerged(logs, order.orElse(Order.AUTO), byNode, listener),
-        reportListener(name, page));
-  }
-
   private int explain(LogFiles files, String eventArgument)
       throws InputException, TraceException, SpecException, IOException {
     Matcher numbers = EVENT.matcher(eventArgument);
@@ -465,12 +304,10 @@ public final class ValidateCommand implements Callable<Integer> {
     Path log = files.logs().getFirst();
     int run = numbers.group("run") == null ? 1 : Integer.parseInt(numbers.group("run"));
     long event = Long.parseLong(numbers.group("event"));
-    Mapping names = input.loadMapping();
+
     try (RunSpecs specs = input.specs(words)) {
       Activity activity = output.phases().follow(Activity.READING);
-      List<Explanation> explanations =
-          new LogValidator(specs, names, input.search())
-              .explain(log.toString(), input.log(log, names), run, event);
+      List<Explanation> explanations = LogValidation.explain(request(files, specs), run, event);
       Optional<Activity.Exhausted> exhausted = activity.provisional(Activity.Exhausted.class);
       if (explanations.isEmpty() && exhausted.isPresent()) {
         output.line(
@@ -501,28 +338,13 @@ public final class ValidateCommand implements Callable<Integer> {
     }
   }
 
-  private static int exitCode(LogReport report) {
-    return report.verdict().map(Verdict::exitCode).orElse(ExitCode.BAD_INPUT);
-  }
-
   /**
    * Returns the worst exit code: bad input comes first, then <i>violated</i>, then
    * <i>inconclusive</i>.
    */
-  private static int exitCode(List<LogReport> reports) {
-    if (reports.stream().anyMatch(report -> report.error().isPresent())) {
-      return ExitCode.BAD_INPUT;
-    }
-    return worst(reports).exitCode();
-  }
-
-  private static Verdict worst(List<LogReport> reports) {
-    return Verdict.worstOf(reports.stream().flatMap(report -> report.verdict().stream()).toList());
-  }
-
-  private ObjectNode document(List<LogReport> reports) {
-    boolean readable = reports.stream().allMatch(report -> report.error().isEmpty());
-    ObjectNode document = readable ? output.document(worst(reports)) : output.document();
-    return ValidationJson.addTo(document, reports, causes);
+  static int exitCode(ValidationResult result) {
+    return result.error().isPresent()
+        ? ExitCode.BAD_INPUT
+        : Verdicts.of(result.assessment().outcome()).exitCode();
   }
 }

@@ -1,15 +1,26 @@
 package dev.lockstep.cli.internal.validate;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.corpus.RunReport;
-import dev.lockstep.tlc.SpecException;
+import dev.lockstep.cli.internal.output.ProgressLine;
+import dev.lockstep.cli.internal.shutdown.GracefulStop;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.corpus.internal.ValidatedRun;
+import dev.lockstep.logcheck.internal.LogResult;
+import dev.lockstep.logcheck.internal.RunResult;
+import dev.lockstep.logcheck.internal.ValidationJson;
+import dev.lockstep.logcheck.internal.ValidationMonitor;
+import dev.lockstep.logcheck.internal.ValidationRequest;
+import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.Validation;
-import java.io.IOException;
+import dev.lockstep.validation.internal.ValidationReason;
+import dev.lockstep.validation.internal.ValidationWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,83 +28,172 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
- * Tracks the validation of logs, so that a report on each log can be produced at any time. The
- * report covers the runs that are finished and the run that is being validated. This class is
- * thread-safe.
+ * Prints the result of each log as soon as it is known, and tracks the others, so that a report on
+ * each log can be produced at any time. The report covers the runs that are finished and the run
+ * that is being validated. This class is thread-safe.
  */
-final class ValidationTracker {
+final class ValidationTracker implements ValidationMonitor, AutoCloseable {
 
-  /** Validates one log. */
-  @FunctionalInterface
-  interface Task {
-    LogReport validate(LogValidator.Listener listener) throws SpecException, IOException;
+  private record LogInProgress(Activity activity, List<RunResult> runs) {}
+
+  private final List<String> names;
+  private final CommandOutput output;
+  private final PhaseTracker phases;
+  private final ProgressLine progress;
+  private final ValidationText text;
+  private final boolean printsAll;
+  private final List<LogResult> reported = Collections.synchronizedList(new ArrayList<>());
+  private final Map<String, LogInProgress> inProgress = new ConcurrentHashMap<>();
+  private final Map<String, LogResult> finished = new ConcurrentHashMap<>();
+
+  private volatile boolean wasInterrupted;
+
+  /** Creates a tracker that prints the logs that hold only if {@code printsAll} is true. */
+  ValidationTracker(ValidationRequest request, CommandOutput output, boolean printsAll) {
+    this.output = output;
+    this.printsAll = printsAll;
+    names = request.names();
+    phases = output.phases();
+    progress = output.progress();
+    text = new ValidationText(output, output::note, request.specs().stepNames());
   }
 
-  private record LogInProgress(Activity activity, List<RunReport> runs) {}
+  @Override
+  public void logStarted(String log) {
+    inProgress.put(
+        log,
+        new LogInProgress(
+            phases.follow(Activity.READING), Collections.synchronizedList(new ArrayList<>())));
+  }
 
-  private final PhaseTracker phases;
-  private final Map<String, LogInProgress> inProgress = new ConcurrentHashMap<>();
-  private final Map<String, LogReport> finished = new ConcurrentHashMap<>();
+  @Override
+  public void runEnded(String log, RunResult run) {
+    Optional.ofNullable(inProgress.get(log)).ifPresent(started -> started.runs().add(run));
+    Activity.update(Activity::clearResults);
+  }
 
-  ValidationTracker(PhaseTracker phases) {
-    this.phases = phases;
+  @Override
+  public void drawing() {
+    Activity.update(Activity::restart);
+    Activity.enter(PhaseTracker.REPORTING);
+  }
+
+  @Override
+  public void logEnded(Optional<LogResult> log) {
+    if (log.isPresent()) {
+      finished.put(log.get().name(), log.get());
+      inProgress.remove(log.get().name());
+    }
+    phases.end();
   }
 
   /**
-   * Runs {@code task} as a phase of the calling thread, and passes each finished run to {@code
-   * listener}.
+   * Lets a signal end the search, so that the verdict is still reported. The search is in no phase,
+   * because it has its own budget and cannot change a verdict.
    */
-  LogReport validate(String name, Task task, LogValidator.Listener listener)
-      throws SpecException, IOException {
-    LogInProgress log =
-        new LogInProgress(
-            phases.follow(Activity.READING), Collections.synchronizedList(new ArrayList<>()));
-    inProgress.put(name, log);
-    try {
-      LogReport report =
-          task.validate(
-              run -> {
-                log.runs().add(withoutPaths(run));
-                log.activity().clearResults();
-                return listener.goesOn(run);
-              });
-      finished.put(name, report);
-      inProgress.remove(name);
-      return report;
-    } finally {
-      phases.end();
+  @Override
+  public void searchCauses(Consumer<BooleanSupplier> search) {
+    GracefulStop stop = GracefulStop.watch();
+    try (stop) {
+      search.accept(stop::isStopRequested);
+    }
+    if (stop.isStopRequested()) {
+      wasInterrupted = true;
     }
   }
 
-  private static RunReport withoutPaths(RunReport run) {
-    return new RunReport(
-        run.number(), run.header(), run.validation().withoutPaths(), run.warnings(), run.order());
+  @Override
+  public void causesTakeLong(String log) {
+    output.clearProgress();
+    output.note(log + " is violated; searching for the events that caused it");
+  }
+
+  @Override
+  public void accept(LogResult log) {
+    phases.begin(PhaseTracker.REPORTING);
+    reported.add(log);
+    show(log, printsAll || !log.verdict().equals(Optional.of(Verdict.HOLDS)));
+    if (reported.size() < names.size()) {
+      cancelIfInterrupted();
+    }
+    progress.show(
+        reported.size(),
+        names.size(),
+        TextFormats.number(reported.size()) + " of " + TextFormats.number(names.size()) + " logs");
+    phases.end();
+  }
+
+  private void show(LogResult log, boolean prints) {
+    log.verdict().ifPresentOrElse(phases::recordVerdict, phases::recordBadInput);
+    if (prints && !output.isJson()) {
+      progress.clear();
+      text.print(log);
+    }
+  }
+
+  @Override
+  public void close() {
+    progress.close();
+  }
+
+  /** Returns the logs that have their final result. */
+  List<LogResult> reported() {
+    return List.copyOf(reported);
+  }
+
+  /** Returns whether a signal has ended a search for causes. */
+  boolean wasInterrupted() {
+    return wasInterrupted;
+  }
+
+  /** Skips the remaining work if a signal has ended a search for causes. */
+  void cancelIfInterrupted() {
+    if (wasInterrupted) {
+      phases.end();
+      throw new CancellationException();
+    }
+  }
+
+  /** Reports the partial result of each unfinished log, and returns the results of all logs. */
+  List<LogResult> reportEarlyEnd(String cause, ObjectNode members) {
+    List<LogResult> logs = new ArrayList<>(reported);
+    for (String name : names.subList(logs.size(), names.size())) {
+      logs.add(report(name, cause));
+      show(logs.getLast(), /* prints= */ true);
+    }
+    if (output.isJson()) {
+      ValidationJson.addTo(members, logs);
+    }
+    return logs;
   }
 
   /**
    * Returns the report of a log for the case that the verb is terminated now because of {@code
    * cause}.
    */
-  LogReport report(String name, String cause) {
+  private LogResult report(String name, String cause) {
     // Read the maps in this order, so that a log that finishes meanwhile is found in one of them.
     LogInProgress log = inProgress.get(name);
-    LogReport report = finished.get(name);
+    LogResult report = finished.get(name);
     if (report != null) {
       return report;
     }
     if (log == null) {
       Validation none = inconclusive(cause + " before this log was read", 0, Duration.ZERO);
-      return new LogReport(
-          name, List.of(new RunReport(1, noHeader(), none, List.of())), Optional.empty());
+      return new LogResult(
+          name, List.of(unfinished(1, noHeader(), none, Optional.empty())), Optional.empty());
     }
     Activity activity = log.activity();
     Optional<Validation> unexplained = activity.provisional(Validation.class);
-    List<RunReport> runs = new ArrayList<>(log.runs());
+    List<RunResult> runs = new ArrayList<>(log.runs());
     runs.add(
-        new RunReport(
+        unfinished(
             runs.size() + 1,
             activity.provisional(TraceHeader.class).orElseGet(ValidationTracker::noHeader),
             unexplained.orElseGet(
@@ -102,8 +202,21 @@ final class ValidationTracker {
                         cause + " while " + activity.phase(),
                         activity.count(),
                         activity.elapsed())),
-            List.of()));
-    return new LogReport(name, runs, Optional.empty());
+            unexplained.flatMap(found -> activity.provisional(Assessment.class))));
+    return new LogResult(name, runs, Optional.empty());
+  }
+
+  private static RunResult unfinished(
+      int number, TraceHeader header, Validation found, Optional<Assessment> assessed) {
+    Assessment assessment =
+        assessed.orElseGet(
+            () ->
+                new Assessment(
+                    Verdicts.outcomeOf(found.verdict()),
+                    found.exhausted().map(ValidationReason.INTERRUPTED::with),
+                    found.warnings().stream().map(ValidationWarning.SEARCH::with).toList()));
+    return new RunResult(
+        new ValidatedRun(number, header, found, assessment, Optional.empty()), /* strict= */ false);
   }
 
   static TraceHeader noHeader() {

@@ -6,8 +6,9 @@ import dev.lockstep.cli.internal.output.JUnitXml;
 import dev.lockstep.cli.internal.output.JUnitXml.Case;
 import dev.lockstep.cli.internal.output.JUnitXml.Problem;
 import dev.lockstep.cli.internal.output.JUnitXml.Suite;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.RunReport;
+import dev.lockstep.logcheck.internal.LogResult;
+import dev.lockstep.logcheck.internal.RunResult;
+import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.validation.Validation;
 import java.io.IOException;
@@ -26,15 +27,15 @@ final class ValidationXml {
   private ValidationXml() {}
 
   /** Writes {@code file} atomically. */
-  static void write(Path file, List<LogReport> logs) throws IOException, InputException {
+  static void write(Path file, List<LogResult> logs) throws IOException, InputException {
     OutputFile.check(file);
     JUnitXml.write(file, logs.stream().map(ValidationXml::suite).toList());
   }
 
-  private static Suite suite(LogReport log) {
+  private static Suite suite(LogResult log) {
     List<Case> cases = new ArrayList<>();
     Duration all = Duration.ZERO;
-    for (RunReport run : log.runs()) {
+    for (RunResult run : log.runs()) {
       Duration time = run.validation().elapsed();
       all = all.plus(time);
       cases.add(
@@ -43,7 +44,7 @@ final class ValidationXml {
               "run " + run.number(),
               Optional.of(time),
               problem(log, run),
-              FinalVerdicts.warnings(run)));
+              run.assessment().warningTexts()));
     }
     log.errors()
         .forEach(
@@ -53,7 +54,7 @@ final class ValidationXml {
     return new Suite(log.name(), Optional.of(all), cases);
   }
 
-  private static Optional<Problem> problem(LogReport log, RunReport run) {
+  private static Optional<Problem> problem(LogResult log, RunResult run) {
     Validation found = run.validation();
     if (found.stopped().isEmpty()) {
       return found
@@ -61,7 +62,7 @@ final class ValidationXml {
           .map(why -> new Problem(Verdict.INCONCLUSIVE, "inconclusive", why, ""));
     }
     Validation.Stop stop = found.stopped().get();
-    String text = ValidationText.plain(log.name(), run);
+    String text = ValidationText.plain(log.name(), new RunResult(run.found(), run.strict()));
     return Optional.of(
         new Problem(Verdict.VIOLATED, stop.reason().kind(), stop.reason().sentence(), text));
   }

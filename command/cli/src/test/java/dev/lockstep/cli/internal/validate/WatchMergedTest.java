@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.CommandRun;
-import dev.lockstep.mapping.Mapping;
+import dev.lockstep.logcheck.internal.GrowingLogs;
 import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +107,7 @@ class WatchMergedTest {
   private GrowingLogs follow() {
     return new GrowingLogs(
         List.of(directory.toString()),
-        file -> new TraceOptions().log(file, Mapping.NONE),
+        file -> () -> TraceReader.open(file),
         Optional.of(Duration.ofSeconds(60)),
         () -> false);
   }

@@ -5,6 +5,7 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -40,8 +41,8 @@ record Run(
       boolean isForbidden)
       implements Entry {}
 
-  /** A step that is not possible, with the explanation that the scenario's player gives. */
-  record Refusal(ActionCall action, String why) implements Entry {}
+  /** A step that is not possible, with its first false guard if it has one. */
+  record Refusal(ActionCall action, Optional<String> falseGuard) implements Entry {}
 
   /** A comment, which begins a stage of the run. */
   record Caption(String text) implements Entry {}

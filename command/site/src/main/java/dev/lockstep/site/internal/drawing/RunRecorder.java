@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Plays a scenario or checks a model, and records the resulting {@link Run}. */
@@ -123,8 +124,8 @@ final class RunRecorder implements Audience, DetailedAudience {
   }
 
   @Override
-  public void refuses(ActionCall action, String why) {
-    entries.add(new Run.Refusal(action, why));
+  public void isImpossible(ActionCall action, Optional<String> falseGuard) {
+    entries.add(new Run.Refusal(action, falseGuard));
   }
 
   @Override

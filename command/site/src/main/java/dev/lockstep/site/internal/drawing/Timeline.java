@@ -184,9 +184,7 @@ final class Timeline {
   private void add(Run.Refusal refusal) {
     String lane = lane(refusal.action()).filter(lanes::contains).orElse("");
     List<String> why =
-        refusal.why().startsWith("not ")
-            ? List.of("This guard is false: " + guard(refusal.why().substring("not ".length())))
-            : List.of();
+        refusal.falseGuard().map(text -> "This guard is false: " + guard(text)).stream().toList();
     String title = title(refusal.action(), lane, List.of()).replace("\"", "") + " is impossible";
     add(new Row(Kind.IMPOSSIBLE, "", lane, title, why, List.of()));
   }

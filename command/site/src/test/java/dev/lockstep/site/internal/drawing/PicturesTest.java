@@ -62,7 +62,7 @@ class PicturesTest {
   @Test
   void impossible_and_forbidden_steps_are_marked() throws Exception {
     ActionCall call = new ActionCall("Go", List.of(A));
-    entries.add(new Run.Refusal(call, "not ~ busy"));
+    entries.add(new Run.Refusal(call, Optional.of("~ busy")));
     entries.add(new Run.Step(call, initial, state(1, false), List.of(), /* isForbidden= */ true));
 
     assertThat(texts(SequencePicture.of(run())))

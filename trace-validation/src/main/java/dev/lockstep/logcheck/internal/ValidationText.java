@@ -1,12 +1,9 @@
-package dev.lockstep.cli.internal.validate;
+package dev.lockstep.logcheck.internal;
 
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.TextStyle;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.RunReport;
 import dev.lockstep.diagram.StepNames;
-import dev.lockstep.evidence.Causes;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecException;
@@ -19,13 +16,13 @@ import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.syntax.NotJsonException;
 import dev.lockstep.validation.Advice;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -33,7 +30,7 @@ import java.util.stream.Collectors;
  * Formats the results of {@code validate} as text: how many events matched, where and why the
  * validation stopped, and what to do.
  */
-final class ValidationText {
+public final class ValidationText {
 
   private static final int MAX_VALUE_LENGTH = 300;
 
@@ -43,9 +40,9 @@ final class ValidationText {
   private final Consumer<String> lines;
   private final Consumer<String> notes;
 
-  /** Creates a printer that writes to the output of a verb. */
-  ValidationText(CommandOutput output, StepNames names) {
-    this(output.style(), output.columns(), names, output::line, output::note);
+  /** Creates a printer that passes the messages about bad input to {@code notes}. */
+  public ValidationText(TextOutput output, Consumer<String> notes, StepNames names) {
+    this(output.style(), output.columns(), names, output::line, notes);
   }
 
   /**
@@ -69,40 +66,34 @@ final class ValidationText {
     this.notes = notes;
   }
 
-  /** Returns the text about one run, without colours. */
-  static String plain(String log, RunReport run) {
-    return plain(log, run, Optional.empty());
-  }
-
   /** Returns the text about one run and the causes of its violation, without colours. */
-  static String plain(String log, RunReport run, Optional<Causes> causes) {
+  public static String plain(String log, RunResult run) {
     List<String> lines = new ArrayList<>();
     new ValidationText(
             TextStyle.PLAIN, Integer.MAX_VALUE, StepNames.WITHOUT_SPEC, lines::add, lines::add)
-        .print(log, run, causes);
+        .print(log, run);
     return String.join("\n", lines);
   }
 
   /** Prints one log. */
-  void print(LogReport report, CauseSearch causes) {
-    for (RunReport run : report.runs()) {
+  public void print(LogResult report) {
+    for (RunResult run : report.runs()) {
       print(
           report.runs().size() == 1 && run.number() == 1
               ? report.name()
               : report.name() + ", run " + run.number(),
-          run,
-          causes.of(report.name(), run));
+          run);
     }
     report.errors().forEach(error -> printError(report, error));
   }
 
   /** Prints why a log could not be read to its end. */
-  void printError(LogReport report, TraceException error) {
+  public void printError(LogResult report, TraceException error) {
     String place = error.file().isEmpty() ? report.name() : error.file();
     place += error.line() == 0 ? "" : ":" + error.line();
     place += error.column() == 0 ? "" : ":" + error.column();
     notes.accept(place + ": " + style.bad("bad input") + ": " + error.problem());
-    if (error.problem().startsWith("this is not JSON")) {
+    if (error.getCause() instanceof NotJsonException) {
       notes.accept("  If the log is mixed with other text, --only-events leaves that out.");
     }
     if (!report.runs().isEmpty()) {
@@ -114,7 +105,7 @@ final class ValidationText {
   }
 
   /** Prints a line with the totals, if there was more than one log. */
-  static void printTotal(List<LogReport> reports, CommandOutput output) {
+  public static void printTotal(List<LogResult> reports, TextOutput output) {
     if (reports.size() < 2) {
       return;
     }
@@ -130,18 +121,14 @@ final class ValidationText {
     output.line(reports.size() + " logs: " + total);
   }
 
-  private static long count(List<LogReport> reports, Verdict verdict) {
+  private static long count(List<LogResult> reports, Verdict verdict) {
     return reports.stream()
         .filter(report -> report.verdict().filter(verdict::equals).isPresent())
         .count();
   }
 
   /** Prints one run. */
-  void print(String name, RunReport run) {
-    print(name, run, Optional.empty());
-  }
-
-  private void print(String name, RunReport run, Optional<Causes> causes) {
+  public void print(String name, RunResult run) {
     Validation validation = run.validation();
     lines.accept(
         name
@@ -150,8 +137,8 @@ final class ValidationText {
             + style.dim(" (" + figures(run) + ")"));
     validation.exhausted().ifPresent(budget -> lines.accept("  " + budget));
     List<String> causeLines =
-        causes
-            .map(found -> new CauseText(style, names).lines(found, run.order().isPresent()))
+        run.causes()
+            .map(found -> new CauseText(style, names).lines(found, run.found().order().isPresent()))
             .orElse(List.of());
     validation.stopped().ifPresent(stop -> print(stop, validation, "", causeLines));
     validation
@@ -159,15 +146,16 @@ final class ValidationText {
         .ifPresent(
             stop ->
                 print(stop, validation, "Where the attempt that came furthest stops: ", List.of()));
-    FinalVerdicts.warnings(run)
+    run.assessment()
+        .warningTexts()
         .forEach(warning -> lines.accept("  " + style.unsure("warning: ") + warning));
   }
 
-  private static String figures(RunReport run) {
+  private static String figures(RunResult run) {
     Validation validation = run.validation();
     return TextFormats.count(validation.matched(), "event")
         + (validation.verdict() == Verdict.HOLDS ? ", " : " matched, ")
-        + run.order().map(order -> "ordered by " + order.words() + ", ").orElse("")
+        + run.found().order().map(order -> "ordered by " + order.words() + ", ").orElse("")
         + TextFormats.duration(validation.elapsed());
   }
 
@@ -202,7 +190,7 @@ final class ValidationText {
    * Returns the sentence that explains why an event is impossible. The step is abbreviated if the
    * sentence does not fit, unless the problem is an argument, which the user has to see.
    */
-  String sentence(Reason reason, TraceEvent event, int room) {
+  public String sentence(Reason reason, TraceEvent event, int room) {
     String whole = reason.sentence();
     return whole.length() <= room || reason instanceof Reason.UnknownArgument
         ? whole
@@ -249,7 +237,7 @@ final class ValidationText {
   }
 
   /** Prints the details of a reason. */
-  void print(Reason reason) {
+  public void print(Reason reason) {
     switch (reason) {
       case Reason.UnknownAction unknown ->
           lines.accept(
@@ -387,7 +375,7 @@ final class ValidationText {
   }
 
   /** Returns {@code text}, truncated if it is too long for one value. */
-  static String truncate(String text) {
+  public static String truncate(String text) {
     return MessageText.truncate(text, MAX_VALUE_LENGTH);
   }
 

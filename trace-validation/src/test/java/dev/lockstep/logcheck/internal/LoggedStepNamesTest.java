@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.validate;
+package dev.lockstep.logcheck.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.lockstep.corpus;
+package dev.lockstep.corpus.internal;
 
 import dev.lockstep.causality.Order;
 import dev.lockstep.tlc.Verdict;
@@ -10,6 +10,7 @@ import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.ValidationReason;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -131,28 +132,35 @@ final class MissingCauses {
    * Returns {@code found}, but turns a violation into an inconclusive result if a cause is missing
    * at or before the violating event.
    */
-  Validation judge(Validation found, Order order) throws TraceException {
-    if (!hasCauses || found.verdict() != Verdict.VIOLATED) {
+  ValidatedRun judge(ValidatedRun found, Order order) throws TraceException {
+    if (!hasCauses || found.validation().verdict() != Verdict.VIOLATED) {
       return found;
     }
     if (order == Order.LAMPORT) {
-      return upTo(found.stopped().flatMap(stop -> stop.event().clock()).orElse(0L), found);
+      return upTo(
+          found.validation().stopped().flatMap(stop -> stop.event().clock()).orElse(0L), found);
     }
     // In the other orders a cause may be read after its effect, so read the run to its end.
     for (TraceSource source : sources) {
-      while (source.nextEvent().isPresent()) {}
+      try {
+        while (source.nextEvent().isPresent()) {}
+      } catch (TraceException e) {
+        if (!e.isInconclusive()) {
+          throw e;
+        }
+      }
     }
     return upTo(Long.MAX_VALUE, found);
   }
 
-  private Validation upTo(long clock, Validation found) {
+  private ValidatedRun upTo(long clock, ValidatedRun found) {
     Stream<Cause> unread =
         nodes.values().stream()
             .flatMap(node -> node.awaited.stream().filter(cause -> !node.has(cause.clock())));
     return Stream.concat(unnamed.values().stream(), unread)
         .min(BY_EFFECT)
         .filter(first -> first.effectClock() <= clock)
-        .map(first -> found.inconclusive(first.describe()))
+        .map(first -> found.inconclusive(ValidationReason.INCOMPLETE_LOG.with(first.describe())))
         .orElse(found);
   }
 }

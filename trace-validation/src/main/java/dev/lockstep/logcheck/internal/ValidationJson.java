@@ -1,12 +1,9 @@
-package dev.lockstep.cli.internal.validate;
+package dev.lockstep.logcheck.internal;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.RunReport;
-import dev.lockstep.evidence.Causes;
 import dev.lockstep.report.ReasonJson;
 import dev.lockstep.report.internal.CauseJson;
 import dev.lockstep.tlc.ActionCall;
@@ -21,19 +18,14 @@ import java.util.Optional;
  * Converts the results of {@code validate} to JSON, as described in {@code
  * docs/reference/commands/validate.md}.
  */
-final class ValidationJson {
+public final class ValidationJson {
 
   private ValidationJson() {}
 
-  /** Adds the totals of all logs, and the result of each log without the causes of violations. */
-  static ObjectNode addTo(ObjectNode document, List<LogReport> logs) {
-    return addTo(document, logs, new CauseSearch());
-  }
-
   /** Adds the totals of all logs, and the result of each log. */
-  static ObjectNode addTo(ObjectNode document, List<LogReport> logs, CauseSearch causes) {
+  public static ObjectNode addTo(ObjectNode document, List<LogResult> logs) {
     List<Validation> validations =
-        logs.stream().flatMap(report -> report.runs().stream()).map(RunReport::validation).toList();
+        logs.stream().flatMap(report -> report.runs().stream()).map(RunResult::validation).toList();
     document
         .put("runs", validations.size())
         .put("matched", validations.stream().mapToLong(Validation::matched).sum());
@@ -42,16 +34,16 @@ final class ValidationJson {
         .findFirst()
         .ifPresent(stop -> document.set("reason", ReasonJson.of(stop.reason())));
     ArrayNode files = document.putArray("files");
-    logs.forEach(report -> files.add(file(report, causes)));
+    logs.forEach(report -> files.add(file(report)));
     return document;
   }
 
   /** Returns the part of the document about one log. */
-  private static ObjectNode file(LogReport report, CauseSearch causes) {
+  private static ObjectNode file(LogResult report) {
     ObjectNode node = object().put("file", report.name());
     report.verdict().ifPresent(verdict -> node.put("verdict", TextFormats.word(verdict)));
     ArrayNode runs = node.putArray("runs");
-    report.runs().forEach(run -> runs.add(run(run, causes.of(report.name(), run))));
+    report.runs().forEach(run -> runs.add(run(run)));
     report.error().ifPresent(error -> node.set("error", error(error)));
     report.errors().stream()
         .skip(1)
@@ -71,12 +63,12 @@ final class ValidationJson {
     return problem;
   }
 
-  private static ObjectNode run(RunReport run, Optional<Causes> causes) {
+  private static ObjectNode run(RunResult run) {
     Validation validation = run.validation();
     ObjectNode node =
         object()
             .put("run", run.number())
-            .put("line", run.header().line())
+            .put("line", run.found().header().line())
             .put("verdict", TextFormats.word(validation.verdict()))
             .put("matched", validation.matched())
             .put("states", validation.stateCount())
@@ -84,15 +76,15 @@ final class ValidationJson {
             .put("examined", validation.examined())
             .put("seconds", validation.elapsed().toMillis() / 1000.0);
     validation.exhausted().ifPresent(budget -> node.put("budget", budget));
-    run.order().ifPresent(order -> node.put("order", TextFormats.word(order)));
+    run.found().order().ifPresent(order -> node.put("order", TextFormats.word(order)));
     validation.stopped().ifPresent(stop -> stopped(node, stop));
-    causes.ifPresent(found -> node.set("causes", CauseJson.of(found, ActionCall::toString)));
+    run.causes().ifPresent(found -> node.set("causes", CauseJson.of(found, ActionCall::toString)));
     validation.furthest().ifPresent(stop -> stopped(node.putObject("furthest"), stop));
     Optional<SpecState> shown = validation.stopped().flatMap(Validation.Stop::nearest);
     shown
         .or(() -> validation.states().stream().findFirst())
         .ifPresent(state -> node.set("state", state(state)));
-    FinalVerdicts.warnings(run).forEach(node.putArray("warnings")::add);
+    run.assessment().warningTexts().forEach(node.putArray("warnings")::add);
     return node;
   }
 

@@ -1,4 +1,4 @@
-package dev.lockstep.corpus;
+package dev.lockstep.corpus.internal;
 
 import dev.lockstep.observation.Observations;
 import dev.lockstep.tlc.Spec;
@@ -10,6 +10,7 @@ import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.internal.guess.GuessingSource;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.ValidationReason;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,23 @@ final class TruncationRecheck {
    *
    * @param read the mapped sources that were read to obtain {@code found}
    */
-  static Validation confirm(
+  static ValidatedRun confirm(
+      Spec spec,
+      ValidatedRun found,
+      List<TraceSource> read,
+      UnaryOperator<TraceSource> mapping,
+      Revalidator validate)
+      throws IOException {
+    if (!found.assessment().hasReason(ValidationReason.UNENDED_LINE)) {
+      return found;
+    }
+    Validation second = recheck(spec, found.validation(), read, mapping, validate);
+    return second.verdict() == Verdict.VIOLATED
+        ? found.with(second, Optional.empty(), found.assessment().warnings())
+        : found;
+  }
+
+  private static Validation recheck(
       Spec spec,
       Validation found,
       List<TraceSource> read,
@@ -56,12 +73,6 @@ final class TruncationRecheck {
                     source instanceof GuessingSource guessing
                         ? guessing.lastLine().stream()
                         : Stream.empty())
-            .filter(
-                line ->
-                    found
-                        .exhausted()
-                        .filter(reason -> reason.endsWith(line.doubt().reason()))
-                        .isPresent())
             .findFirst();
     if (last.isEmpty() || found.furthest().isEmpty()) {
       return found;

@@ -1,9 +1,9 @@
-package dev.lockstep.cli.internal.validate;
+package dev.lockstep.logcheck.internal;
 
 import dev.lockstep.causality.MergedRuns;
 import dev.lockstep.causality.Order;
 import dev.lockstep.corpus.LogFiles;
-import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.internal.RunValidator;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
  * <p>If a new log file appears, the constants of the spec may change, so the merged run ends at
  * that point; see {@link #isOutdated}.
  */
-final class GrowingLogs implements TraceSource {
+public final class GrowingLogs implements TraceSource {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final List<String> words;
-  private final Function<Path, LogValidator.Log> opener;
+  private final Function<Path, RunValidator.Log> opener;
   private final Optional<Duration> idleTimeout;
   private final BooleanSupplier shouldStop;
   private final SequencedMap<Path, GrowingLog> logs = new LinkedHashMap<>();
@@ -56,9 +56,9 @@ final class GrowingLogs implements TraceSource {
    * @param idleTimeout the time without a new event after which the run ends
    * @param shouldStop returns whether to stop now
    */
-  GrowingLogs(
+  public GrowingLogs(
       List<String> words,
-      Function<Path, LogValidator.Log> opener,
+      Function<Path, RunValidator.Log> opener,
       Optional<Duration> idleTimeout,
       BooleanSupplier shouldStop) {
     this.words = words;
@@ -73,7 +73,7 @@ final class GrowingLogs implements TraceSource {
   }
 
   /** Returns whether the set of files has changed, in which case the run has to be read again. */
-  boolean isOutdated() {
+  public boolean isOutdated() {
     return outdated;
   }
 
@@ -81,8 +81,8 @@ final class GrowingLogs implements TraceSource {
    * Returns each log as far as it was read, including the pending events that could have preceded
    * the last event taken.
    */
-  SequencedMap<String, LogValidator.Log> logsSoFar() {
-    SequencedMap<String, LogValidator.Log> parts = new LinkedHashMap<>();
+  SequencedMap<String, RunValidator.Log> logsSoFar() {
+    SequencedMap<String, RunValidator.Log> parts = new LinkedHashMap<>();
     logs.forEach((file, log) -> parts.put(file.toString(), () -> log.reread(latest)));
     return parts;
   }

@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.validate;
+package dev.lockstep.logcheck.internal;
 
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.diagram.StepNames;

@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.validate;
+package dev.lockstep.logcheck.internal;
 
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.ActionCall;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Abbreviates the names of the steps in a logged event if they do not fit on a line. The rules are
  * the same as for abbreviating the steps of the spec.
  */
-final class LoggedStepNames {
+public final class LoggedStepNames {
 
   private LoggedStepNames() {}
 
@@ -26,7 +26,7 @@ final class LoggedStepNames {
    * @param room the available width, in columns
    * @param names the short names of the spec's steps
    */
-  static String name(Steps logged, int room, StepNames names) {
+  public static String name(Steps logged, int room, StepNames names) {
     String whole = logged.toString();
     if (whole.length() <= room || logged.calls().isEmpty()) {
       return whole;

@@ -1,4 +1,4 @@
-package dev.lockstep.corpus;
+package dev.lockstep.corpus.internal;
 
 import dev.lockstep.search.internal.EventEvaluationException;
 import dev.lockstep.tlc.SpecException;

@@ -1,6 +1,6 @@
-package dev.lockstep.cli.internal.validate;
+package dev.lockstep.logcheck.internal;
 
-import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.internal.RunValidator;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -26,7 +26,7 @@ final class GrowingLog implements Closeable {
   private static final byte GZIP_FIRST_BYTE = 0x1f;
 
   private final Path file;
-  private final LogValidator.Log log;
+  private final RunValidator.Log log;
   private final InputStream lineScanner;
   private final @Nullable Object fileKey;
   private final byte[] buffer = new byte[1 << 16];
@@ -37,7 +37,7 @@ final class GrowingLog implements Closeable {
   private long lines;
   private long taken;
 
-  GrowingLog(Path file, LogValidator.Log log) throws IOException {
+  GrowingLog(Path file, RunValidator.Log log) throws IOException {
     this.file = file;
     this.log = log;
     fileKey = Files.readAttributes(file, BasicFileAttributes.class).fileKey();

@@ -1,0 +1,374 @@
+package dev.lockstep.corpus.internal;
+
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.causality.MergedRuns;
+import dev.lockstep.causality.Order;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.evidence.Coverage;
+import dev.lockstep.formats.internal.LogErrors;
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.mapping.SpecNames;
+import dev.lockstep.mapping.internal.sources.TranslatedSource;
+import dev.lockstep.search.Line;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.sessions.InspectableSpec;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.trace.TraceSource;
+import dev.lockstep.validation.Explanation;
+import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.Validator;
+import dev.lockstep.validation.internal.AssessedOrder;
+import dev.lockstep.validation.internal.ValidationWarning;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Validates logs run by run. Each run is checked against the spec, instantiated with the constants
+ * in the run's header. This class is thread-safe.
+ */
+public final class RunValidator {
+
+  /** A log that can be opened for reading. */
+  @FunctionalInterface
+  public interface Log {
+    /** Opens the log at its beginning. The caller must close the result. */
+    TraceSource open() throws TraceException;
+  }
+
+  /** A callback that receives each run after it has been read into memory. */
+  @FunctionalInterface
+  public interface RunReader {
+    /**
+     * Accepts a run. {@code number} is the position of the run in its log, counted from 1. If the
+     * run breaks off after {@code events}, {@code gap} says why.
+     */
+    void accept(
+        int number,
+        Spec spec,
+        TraceHeader header,
+        List<TraceEvent> events,
+        Optional<TraceException> gap)
+        throws TraceException, SpecException, IOException, InterruptedException;
+  }
+
+  /** A listener that receives the report of each run of a log. */
+  @FunctionalInterface
+  public interface Listener {
+    /** Accepts the report of a run, and returns whether to continue with the next run. */
+    boolean goesOn(ValidatedRun run) throws SpecException;
+  }
+
+  private final RunSpecs specs;
+  private final Mapping mapping;
+  private final SearchOptions options;
+  private final Optional<Coverage> coverage;
+  private final boolean reportsSpecErrors;
+  private final Map<Spec, Validator> validators = new ConcurrentHashMap<>();
+
+  /**
+   * Creates a validator for logs that are translated by {@code mapping}.
+   *
+   * @param reportsSpecErrors whether an error of the spec in one run is returned instead of thrown
+   */
+  public RunValidator(
+      RunSpecs specs,
+      Mapping mapping,
+      SearchOptions options,
+      Optional<Coverage> coverage,
+      boolean reportsSpecErrors) {
+    this.reportsSpecErrors = reportsSpecErrors;
+    this.coverage = coverage;
+    this.specs = specs;
+    this.mapping = mapping;
+    this.options = options;
+  }
+
+  /**
+   * Validates all runs of a log.
+   *
+   * @param listener is called as soon as the verdict of a run is known, and decides whether to
+   *     continue. It receives the paths to the run's states if the search keeps them.
+   * @return the first error, which has the later ones as suppressed exceptions
+   */
+  public Optional<TraceException> validate(String name, Log log, Listener listener)
+      throws SpecException, IOException {
+
+    SpecNames[] names = {SpecNames.NONE};
+    RunErrors errors = new RunErrors(reportsSpecErrors);
+    try (TraceSource source = log.open()) {
+      TraceSource mapped = mapping.apply(source, () -> names[0]);
+      Optional<TraceHeader> header = mapped.nextRun();
+      for (int number = 1; header.isPresent(); number++) {
+        // After an error, continue only if reading ahead is allowed, because the next run of a
+        // growing log may never begin.
+        boolean more = options.lookAhead();
+        try {
+          Spec spec = prepare(mapped, header.get(), name, names);
+          ValidatedRun found = validate(spec, number, mapped, header.get());
+          int current = number;
+          ValidatedRun run =
+              TruncationRecheck.confirm(
+                  spec,
+                  found,
+                  List.of(mapped),
+                  again -> mapping.apply(again, () -> names[0]),
+                  again -> validateAgain(spec, new MergedRuns(again, Order.AUTO, false), current));
+          more = listener.goesOn(withSpecWarnings(spec, run));
+        } catch (SpecException e) {
+          errors.addOrThrow(name, header.get(), e);
+        } catch (TraceException e) {
+          errors.addOrThrow(e);
+        }
+        Activity.enter(Activity.READING);
+        header = more ? mapped.nextRun() : Optional.empty();
+        Activity.update(Activity::restart);
+      }
+    } catch (TraceException e) {
+      errors.add(e);
+    }
+    return errors.first();
+  }
+
+  /**
+   * Reads each run of a log into memory, translated by the mapping into the names of the spec.
+   *
+   * @param reader receives each run
+   * @throws TraceException if the log cannot be read
+   */
+  public void read(String name, Log log, RunReader reader)
+      throws TraceException, SpecException, IOException, InterruptedException {
+    SpecNames[] names = {SpecNames.NONE};
+    try (TraceSource source = log.open()) {
+      TraceSource mapped = mapping.apply(source, () -> names[0]);
+      Optional<TraceHeader> header = mapped.nextRun();
+      for (int number = 1; header.isPresent(); number++) {
+        Spec spec = prepare(mapped, header.get(), name, names);
+        List<TraceEvent> events = new ArrayList<>();
+        Optional<TraceException> gap = Optional.empty();
+        try {
+          for (Optional<TraceEvent> event = mapped.nextEvent();
+              event.isPresent();
+              event = mapped.nextEvent()) {
+            events.add(event.get());
+          }
+        } catch (TraceException e) {
+          if (!e.isInconclusive()) {
+            throw e;
+          }
+          gap = Optional.of(e);
+        }
+        reader.accept(number, spec, header.get(), events, gap);
+        header = mapped.nextRun();
+      }
+    }
+  }
+
+  /**
+   * Validates runs whose events are spread over several logs, such as one log per node.
+   *
+   * @param logs the logs by name, at least one
+   * @param order the rule that orders events from different logs
+   * @param byNode whether to ignore the line order between events of different nodes in the same
+   *     log
+   * @param listener is called as soon as the verdict of a run is known
+   */
+  public Optional<TraceException> validateMerged(
+      SequencedMap<String, Log> logs, Order order, boolean byNode, Listener listener)
+      throws SpecException, IOException {
+
+    SpecNames[] names = {SpecNames.NONE};
+    List<TraceSource> sources = new ArrayList<>();
+    RunErrors errors = new RunErrors(reportsSpecErrors);
+    try {
+      for (Log log : logs.values()) {
+        sources.add(log.open());
+      }
+      List<TraceSource> mapped =
+          sources.stream().map(source -> mapping.apply(source, () -> names[0])).toList();
+      MergedRuns runs = new MergedRuns(mapped, order, byNode);
+      Optional<TraceHeader> header = runs.nextRun();
+      for (int number = 1; header.isPresent(); number++) {
+        boolean more = options.lookAhead();
+        try {
+          Spec spec = prepare(mapped.getFirst(), header.get(), logs.firstEntry().getKey(), names);
+          MissingCauses causes = new MissingCauses(header.get(), sources);
+          ValidatedRun found = validate(spec, number, runs, header.get());
+          int current = number;
+          ValidatedRun run =
+              TruncationRecheck.confirm(
+                  spec,
+                  causes.judge(found, runs.order()),
+                  mapped,
+                  again -> mapping.apply(again, () -> names[0]),
+                  again -> validateAgain(spec, new MergedRuns(again, order, byNode), current));
+          more =
+              listener.goesOn(
+                  withSpecWarnings(spec, run)
+                      .withWarnings(ValidationWarning.ORDER, runs.warnings()));
+        } catch (SpecException e) {
+          errors.addOrThrow(logs.firstEntry().getKey(), header.get(), e);
+        } catch (TraceException e) {
+          errors.addOrThrow(e);
+        }
+        Activity.enter(Activity.READING);
+        header = more ? runs.nextRun() : Optional.empty();
+        Activity.update(Activity::restart);
+      }
+    } catch (TraceException e) {
+      errors.add(e);
+    } finally {
+      for (TraceSource source : sources) {
+        source.close();
+      }
+    }
+    return errors.first();
+  }
+
+  /**
+   * Explains which steps of the spec were possible at an event.
+   *
+   * @param run the number of the run in the log, counted from 1
+   * @param event the number of the event in the run, counted from 1
+   * @return the explanations, or an empty list if the log has no such run or the run does not reach
+   *     the event
+   */
+  public List<Explanation> explain(String name, Log log, int run, long event)
+      throws TraceException, SpecException, IOException {
+    SpecNames[] names = {SpecNames.NONE};
+    try (TraceSource source = log.open()) {
+      TraceSource mapped = mapping.apply(source, () -> names[0]);
+      Optional<TraceHeader> header = mapped.nextRun();
+      for (int number = 1; number < run && header.isPresent(); number++) {
+        header = mapped.nextRun();
+      }
+      if (header.isEmpty()) {
+        return List.of();
+      }
+      return validator(prepare(mapped, header.get(), name, names))
+          .explain(mapped, header.get(), event);
+    }
+  }
+
+  private Spec prepare(TraceSource mapped, TraceHeader header, String name, SpecNames[] names)
+      throws TraceException, SpecException {
+    Activity.update(activity -> activity.setProvisional(header));
+    Activity.enter(Activity.LOADING);
+    Spec spec = specs.spec(header, name);
+    names[0] = specs.names(spec);
+    if (!mapping.equals(Mapping.NONE) && mapped instanceof TranslatedSource translated) {
+      translated.checkActionsAreUsed(spec);
+    }
+    mapping.check(names[0]);
+    checkHidden(spec);
+    return spec;
+  }
+
+  private void checkHidden(Spec spec) throws TraceException {
+    for (String action : options.hidden().actions()) {
+      if (!spec.actions().containsKey(action)) {
+        throw LogErrors.at(
+            "hidden actions",
+            0,
+            InspectableSpec.isUnusedAction(spec, action)
+                ? action
+                    + " is defined, but Next does not use it; add it to the next-state relation"
+                : "the spec "
+                    + spec.module()
+                    + " has no action "
+                    + action
+                    + Nearest.hint(action, spec.actions().keySet()));
+      }
+    }
+  }
+
+  private ValidatedRun validate(Spec spec, int number, TraceSource source, TraceHeader header)
+      throws TraceException, SpecException {
+    List<Assessment> assessed = new ArrayList<>();
+    AssessedOrder order = new AssessedOrder(logs -> new Line(logs.getFirst()), assessed::add);
+    Validation found =
+        coverage.isPresent()
+            ? coverage.get().validate(spec, options, source.name(), List.of(source), header, order)
+            : validator(spec).validate(List.of(source), header, order);
+    return new ValidatedRun(number, header, found, assessed.getFirst(), Optional.empty());
+  }
+
+  private ValidatedRun validate(Spec spec, int number, MergedRuns runs, TraceHeader header)
+      throws TraceException, SpecException {
+    List<Assessment> assessed = new ArrayList<>();
+    Validation found =
+        validator(spec)
+            .validate(runs.logs(), header, new AssessedOrder(runs::schedule, assessed::add));
+    return new ValidatedRun(number, header, found, assessed.getFirst(), Optional.of(runs.order()));
+  }
+
+  /**
+   * Validates the run with the given number, counted from 1, in logs that have just been reopened.
+   */
+  private Optional<Validation> validateAgain(Spec spec, MergedRuns runs, int number)
+      throws TraceException, SpecException {
+    Optional<TraceHeader> header = runs.nextRun();
+    for (int skipped = 1; skipped < number && header.isPresent(); skipped++) {
+      header = runs.nextRun();
+    }
+    return header.isEmpty()
+        ? Optional.empty()
+        : Optional.of(validator(spec).validate(runs.logs(), header.get(), runs::schedule));
+  }
+
+  private Validator validator(Spec spec) throws SpecException {
+    Validator known = validators.get(spec);
+    if (known == null) {
+      Activity.enter("the initial states were computed");
+      known = new Validator(spec, options);
+      validators.put(spec, known);
+    }
+    return known;
+  }
+
+  /**
+   * Returns {@code run} without the warnings about the unchecked assumptions of a catalog spec.
+   * Such a spec makes assumptions about the future, such as that all faults eventually stop. The
+   * user did not ask to check these, so no warning is needed.
+   */
+  private ValidatedRun withoutOwnAssumptions(ValidatedRun run) {
+    if (specs.files().isEmpty()) {
+      return run;
+    }
+    Validation found = run.validation();
+    List<Diagnostic> warnings =
+        run.assessment().warnings().stream()
+            .filter(warning -> !warning.is(ValidationWarning.UNCHECKABLE_PROPERTIES))
+            .toList();
+    Validation changed =
+        new Validation(
+            found.verdict(),
+            found.matched(),
+            found.stopped(),
+            found.furthest(),
+            found.exhausted(),
+            found.nodes(),
+            found.stateCount(),
+            found.peakStates(),
+            found.examined(),
+            Diagnostic.texts(warnings),
+            found.elapsed());
+    return run.with(changed, run.assessment().reason(), warnings);
+  }
+
+  private ValidatedRun withSpecWarnings(Spec spec, ValidatedRun run) {
+    return withoutOwnAssumptions(run)
+        .withWarnings(ValidationWarning.SPEC, specs.warnings(run.header(), spec));
+  }
+}

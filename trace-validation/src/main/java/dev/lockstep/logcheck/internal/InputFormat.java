@@ -1,0 +1,50 @@
+package dev.lockstep.logcheck.internal;
+
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.mapping.internal.sources.ItfReader;
+import dev.lockstep.trace.InriaReader;
+import dev.lockstep.trace.LineReader;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceReader;
+import dev.lockstep.trace.TraceSource;
+import java.io.IOException;
+
+/** The formats of logs. */
+public enum InputFormat {
+  /** Trace format v1. */
+  LOCKSTEP,
+  /** The format of the instrumentation library of INRIA and LORIA. */
+  INRIA,
+  /** The traces of etcd's raft library. */
+  ETCD,
+  /** The Informal Trace Format of Apalache and Quint. */
+  ITF,
+  /**
+   * Any other format, as described by the layout in a mapping file. The layout may also describe a
+   * format that is not JSON.
+   */
+  JSON;
+
+  /** Returns a source that reads {@code lines} in this format. */
+  TraceSource read(LineReader lines, Mapping mapping) throws TraceException {
+    return switch (this) {
+      case LOCKSTEP -> mapping.hasLayout() ? mapping.open(lines) : withoutLayout(lines);
+      case ITF -> mapping.hasLayout() ? mapping.open(lines) : ItfReader.of(lines);
+      case INRIA -> InriaReader.of(lines);
+      case ETCD, JSON -> mapping.open(lines);
+    };
+  }
+
+  private static TraceSource withoutLayout(LineReader lines) throws TraceException {
+    try {
+      return ItfReader.recognizes(lines) ? ItfReader.of(lines) : TraceReader.of(lines);
+    } catch (TraceException e) {
+      try {
+        lines.close();
+      } catch (IOException closing) {
+        e.addSuppressed(closing);
+      }
+      throw e;
+    }
+  }
+}

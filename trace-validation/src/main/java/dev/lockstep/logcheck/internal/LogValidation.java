@@ -1,0 +1,146 @@
+package dev.lockstep.logcheck.internal;
+
+import dev.lockstep.corpus.internal.ParallelLogs;
+import dev.lockstep.corpus.internal.RunValidator;
+import dev.lockstep.evidence.Coverage;
+import dev.lockstep.report.Report;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.Explanation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/** Validates complete logs. {@link LogWatch} validates logs that are still being written. */
+public final class LogValidation {
+
+  private static final ValidationMonitor UNMONITORED = new ValidationMonitor() {};
+
+  private final ValidationRequest request;
+  private final ValidationMonitor monitor;
+  private final Optional<Report> page;
+  private final RunValidator validator;
+
+  private LogValidation(
+      ValidationRequest request,
+      ValidationMonitor monitor,
+      boolean drawsRuns,
+      Optional<Coverage> coverage) {
+    this.request = request;
+    this.monitor = monitor;
+    page = drawsRuns ? Optional.of(new Report(request.specs())) : Optional.empty();
+    SearchOptions options =
+        request
+            .search()
+            .withProgress(matched -> Activity.update(activity -> activity.count(matched)));
+    validator = request.validator(drawsRuns ? options.withPaths() : options, coverage);
+  }
+
+  /**
+   * Validates the logs of a request. A log that cannot be read is part of the result.
+   *
+   * @throws SpecException if the spec has an error that every run would meet
+   */
+  public static ValidationResult run(ValidationRequest request)
+      throws SpecException, IOException, InterruptedException {
+    return run(request, UNMONITORED);
+  }
+
+  /** Validates the logs of a request, and reports the progress. */
+  public static ValidationResult run(ValidationRequest request, ValidationMonitor monitor)
+      throws SpecException, IOException, InterruptedException {
+    LogValidation validation =
+        new LogValidation(request, monitor, request.drawsRuns, request.coverage);
+    CauseSearch causes = new CauseSearch(request, monitor);
+    List<LogResult> logs = new ArrayList<>();
+    ParallelLogs.validate(
+        request.names(),
+        request.jobs,
+        validation::validateLog,
+        found -> {
+          LogResult log = causes.addTo(found);
+          logs.add(log);
+          validation.page.ifPresent(page -> page.add(log.toReport()));
+          monitor.accept(log);
+        });
+    return new ValidationResult(request, logs, validation.page);
+  }
+
+  /** Validates a log of the result again, for an analysis that needs other options. */
+  public static void repeat(
+      ValidationRequest request, String log, SearchOptions options, RunValidator.Listener listener)
+      throws SpecException, IOException {
+    validate(request, request.validator(options, Optional.empty()), log, listener);
+  }
+
+  /** Reads each run of a single log into memory, up to the place where it breaks off. */
+  public static void read(ValidationRequest request, String log, RunValidator.RunReader reader)
+      throws TraceException, SpecException, IOException, InterruptedException {
+    request
+        .validator(request.search(), Optional.empty())
+        .read(log, request.log(Path.of(log)), reader);
+  }
+
+  /** Explains an event of the first log; see {@link RunValidator#explain}. */
+  public static List<Explanation> explain(ValidationRequest request, int run, long event)
+      throws TraceException, SpecException, IOException {
+    Path log = request.logs.getFirst();
+    return request
+        .validator(request.search(), Optional.empty())
+        .explain(log.toString(), request.log(log), run, event);
+  }
+
+  static Report draw(ValidationRequest request) throws SpecException, IOException {
+    LogValidation again =
+        new LogValidation(request, UNMONITORED, /* drawsRuns= */ true, Optional.empty());
+    Report page = again.page.orElseThrow();
+    for (String log : request.names()) {
+      page.add(again.validateLog(log).toReport());
+    }
+    return page;
+  }
+
+  private LogResult validateLog(String log) throws SpecException, IOException {
+    List<RunResult> runs = new ArrayList<>();
+    Optional<LogResult> result = Optional.empty();
+    monitor.logStarted(log);
+    try {
+      Optional<TraceException> error =
+          validate(
+              request,
+              validator,
+              log,
+              found -> {
+                RunResult run = new RunResult(found.withoutPaths(), request.strict);
+                monitor.runEnded(log, run);
+                if (page.isPresent()) {
+                  monitor.drawing();
+                  page.get().draw(log, new RunResult(found, request.strict).toReport());
+                }
+                runs.add(run);
+                return true;
+              });
+      result = Optional.of(new LogResult(log, runs, error));
+      return result.get();
+    } finally {
+      monitor.logEnded(result);
+    }
+  }
+
+  private static Optional<TraceException> validate(
+      ValidationRequest request, RunValidator validator, String log, RunValidator.Listener listener)
+      throws SpecException, IOException {
+    if (request.merge.isEmpty()) {
+      return validator.validate(log, request.log(Path.of(log)), listener);
+    }
+    SequencedMap<String, RunValidator.Log> logs = new LinkedHashMap<>();
+    request.logs.forEach(file -> logs.put(file.toString(), request.log(file)));
+    return validator.validateMerged(logs, request.merge.get(), request.byNode, listener);
+  }
+}

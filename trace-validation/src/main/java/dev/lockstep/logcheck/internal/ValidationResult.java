@@ -1,0 +1,96 @@
+package dev.lockstep.logcheck.internal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.common.internal.result.Result;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
+import dev.lockstep.report.Report;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.internal.ValidationReason;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of a validation. Its text, JSON and report are available until the specs of the
+ * request are closed. Instances are immutable and thread-safe.
+ */
+public final class ValidationResult implements Result {
+
+  private final ValidationRequest request;
+  private final List<LogResult> logs;
+  private final Optional<Report> page;
+
+  ValidationResult(ValidationRequest request, List<LogResult> logs, Optional<Report> page) {
+    this.request = request;
+    this.logs = List.copyOf(logs);
+    this.page = page;
+  }
+
+  /** Returns the result of each log, in the order of the request. */
+  public List<LogResult> logs() {
+    return logs;
+  }
+
+  /** Returns the runs of all logs. */
+  public List<RunResult> runs() {
+    return logs.stream().flatMap(log -> log.runs().stream()).toList();
+  }
+
+  /** Returns the first error of a log that is bad input. */
+  public Optional<TraceException> error() {
+    return logs.stream().flatMap(log -> log.error().stream()).findFirst();
+  }
+
+  /** Returns the worst verdict and the warnings of all runs. Bad input is inconclusive at best. */
+  @Override
+  public Assessment assessment() {
+    List<Assessment> parts = new ArrayList<>();
+    error()
+        .ifPresent(
+            error ->
+                parts.add(
+                    new Assessment(
+                        Outcome.INCONCLUSIVE,
+                        Optional.of(
+                            ValidationReason.BAD_INPUT.with(String.valueOf(error.getMessage()))),
+                        List.of())));
+    runs().forEach(run -> parts.add(run.assessment()));
+    Outcome worst = Outcome.worstOf(parts.stream().map(Assessment::outcome).toList());
+    return new Assessment(
+        worst,
+        parts.stream()
+            .filter(part -> part.outcome() == worst)
+            .findFirst()
+            .flatMap(Assessment::reason),
+        parts.stream().flatMap(part -> part.warnings().stream()).distinct().toList());
+  }
+
+  @Override
+  public void print(TextOutput output) {
+    logs.forEach(new ValidationText(output, output::line, request.specs().stepNames())::print);
+    ValidationText.printTotal(logs, output);
+  }
+
+  @Override
+  public ObjectNode toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    if (error().isEmpty()) {
+      json.put("verdict", TextFormats.word(assessment().outcome()));
+    }
+    return ValidationJson.addTo(json, logs);
+  }
+
+  /**
+   * Returns the HTML report. Unless the request {@linkplain ValidationRequest.Builder#drawsRuns
+   * draws the runs}, the logs are validated again for it.
+   */
+  public Report report() throws SpecException, IOException {
+    return page.isPresent() ? page.get() : LogValidation.draw(request);
+  }
+}

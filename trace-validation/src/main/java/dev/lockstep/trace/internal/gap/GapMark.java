@@ -1,0 +1,32 @@
+package dev.lockstep.trace.internal.gap;
+
+import dev.lockstep.common.internal.text.WarningPrinter;
+import java.util.regex.Pattern;
+
+/** The line <code>{"lockstep-gap":"CAUSE"}</code>, at which a run ends as inconclusive. */
+public final class GapMark {
+
+  /** The field that identifies the line. */
+  public static final String FIELD = "lockstep-gap";
+
+  private static final String START = "{\"" + FIELD + "\":";
+  private static final Pattern WHOLE = Pattern.compile(Pattern.quote(START) + "\"[^\"]*+\"}\\s*+");
+
+  private GapMark() {}
+
+  /** Returns the reason why the run cannot be checked from the mark on. */
+  public static String problem(String cause) {
+    return "the recorder lost an event here (" + WarningPrinter.escaped(cause) + ")";
+  }
+
+  /**
+   * Returns only the mark if {@code line} is an event that a failed write has left unfinished,
+   * followed by a mark. Any other line is returned as it is.
+   */
+  public static String withoutTornEvent(String line) {
+    int start = line.startsWith("{") ? line.indexOf(START, 1) : -1;
+    return start > 0 && WHOLE.matcher(line).region(start, line.length()).matches()
+        ? line.substring(start)
+        : line;
+  }
+}

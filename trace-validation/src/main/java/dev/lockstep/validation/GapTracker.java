@@ -1,0 +1,89 @@
+package dev.lockstep.validation;
+
+import dev.lockstep.search.Cut;
+import dev.lockstep.search.Outcome;
+import dev.lockstep.search.Schedule;
+import dev.lockstep.search.internal.ViolationListener;
+import dev.lockstep.trace.TraceException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A schedule of several logs that notes how soon the search reaches a place where one of them
+ * breaks off. The missing events may justify anything that the other logs show from there on, so
+ * only a failure before that place is a violation. This class is not thread-safe.
+ */
+final class GapTracker implements Schedule, ViolationListener {
+
+  private final Schedule schedule;
+  private final List<CheckedSource> sources;
+
+  /** The smallest number of events after which a missing event may come next. */
+  private long firstGap = Long.MAX_VALUE;
+
+  /** The number of events within which all behaviours break an invariant, or -1 if unknown. */
+  private long violatedAfter = -1;
+
+  GapTracker(Schedule schedule, List<CheckedSource> sources) {
+    this.schedule = schedule;
+    this.sources = sources;
+  }
+
+  /** Returns whether a missing event may come next after at most this many events. */
+  boolean hasGapWithin(long events) {
+    return firstGap < Long.MAX_VALUE && firstGap <= events;
+  }
+
+  /** Returns whether every behaviour breaks an invariant before any event is missing. */
+  boolean isViolatedBeforeGap(Outcome outcome) {
+    return outcome.ending() != Outcome.Ending.EXHAUSTED
+        && outcome.nodes().stream().allMatch(node -> node.broken().isPresent())
+        && (violatedAfter < 0 ? outcome.matched() : violatedAfter) <= firstGap;
+  }
+
+  @Override
+  public void allViolatedAfter(long events) {
+    violatedAfter = Math.max(violatedAfter, events);
+  }
+
+  @Override
+  public List<Next> next(Cut cut) throws TraceException {
+    List<Next> next = schedule.next(cut);
+    for (int log = 0; log < sources.size(); log++) {
+      if (sources.get(log).breaksOffAfter(cut.taken(log))) {
+        firstGap = Math.min(firstGap, cut.level());
+      }
+    }
+    return next;
+  }
+
+  @Override
+  public Cut start() {
+    return schedule.start();
+  }
+
+  @Override
+  public void forget(Cut cut) {
+    schedule.forget(cut);
+  }
+
+  @Override
+  public boolean readAhead(int limit) throws TraceException {
+    return schedule.readAhead(limit);
+  }
+
+  @Override
+  public long known() {
+    return schedule.known();
+  }
+
+  @Override
+  public Map<String, Long> lastMentions(long from, long to) {
+    return schedule.lastMentions(from, to);
+  }
+
+  @Override
+  public Map<String, Long> lastMentions(Cut taken, long from, long to) {
+    return schedule.lastMentions(taken, from, to);
+  }
+}
