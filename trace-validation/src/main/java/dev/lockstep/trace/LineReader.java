@@ -229,13 +229,15 @@ public final class LineReader implements Closeable {
             "there are several events on this line; each must be on a line of its own: `jq -c '.[]'"
                 + " FILE` prints each element of an array on its own line");
       }
-      if (found.isEmpty()) {
-        continue;
-      }
-      if (!lineEnded && lineNumber > 1 && EmbeddedEventFinder.endsInsideObject(found.getFirst())) {
+      // An event may be cut off before any of its fields shows that it is one.
+      String object = found.isEmpty() ? (text.startsWith("{") ? text : "") : found.getFirst();
+      if (!lineEnded && lineNumber > 1 && EmbeddedEventFinder.endsInsideObject(object)) {
         throw TraceException.inconclusive(
             new Origin(name, lineNumber),
             "the line ends inside a JSON object, so the log was cut off");
+      }
+      if (found.isEmpty()) {
+        continue;
       }
       int bad = isUtf8 ? -1 : firstBadByte(found.getFirst());
       if (bad < 0) {

@@ -2,15 +2,8 @@ package dev.lockstep.testbed;
 
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.common.internal.result.Outcome;
-import dev.lockstep.history.HistoryReader;
 import dev.lockstep.history.Keys;
-import dev.lockstep.history.Operation;
-import dev.lockstep.history.internal.verdict.ObservedWrite;
-import dev.lockstep.history.linearizability.Failure;
-import dev.lockstep.history.linearizability.Linearizability;
-import dev.lockstep.history.linearizability.LinearizabilityReport;
-import dev.lockstep.history.picture.Picture;
-import dev.lockstep.history.picture.Words;
+import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationRequest;
@@ -20,18 +13,17 @@ import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Checks the saved messages of a run against the spec, and its history against the model. */
 final class Judge implements AutoCloseable {
@@ -70,7 +62,7 @@ final class Judge implements AutoCloseable {
     }
   }
 
-  private static final int MAX_SHOWN_OPERATIONS = 8;
+  private static final int CHECKER_THREADS = 2;
 
   private final Settings settings;
   private final Mapping mapping;
@@ -185,45 +177,41 @@ final class Judge implements AutoCloseable {
     if (settings.history.isEmpty()) {
       return Optional.empty();
     }
-    LinearizabilityReport report;
+    HistoryResult result;
     try {
-      report =
-          settings.history.get().check(HistoryReader.read(folder.resolve(Run.HISTORY), Keys.FIELD));
+      result =
+          settings
+              .history
+              .get()
+              .request()
+              .keys(Keys.FIELD)
+              .threads(CHECKER_THREADS)
+              .build()
+              .check(folder.resolve(Run.HISTORY));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
       String cause = e instanceof RuntimeException ? Failures.describe(e) : e.getMessage();
       return Optional.of(Finding.inconclusive("it cannot be checked: " + cause));
     }
-    Linearizability result = report.result();
+    Optional<String> picture = result.picture();
+    if (picture.isPresent()) {
+      Files.writeString(folder.resolve("history.svg"), picture.get());
+    }
+    Verdict verdict = Verdicts.of(result.assessment().outcome());
+    String summary =
+        switch (verdict) {
+          case HOLDS -> "the history is linearizable";
+          case VIOLATED -> Run.HISTORY + " is not linearizable";
+          case INCONCLUSIVE -> result.figures();
+        };
+    String details =
+        result.text().lines().skip(1).map(line -> "\n" + line).collect(Collectors.joining());
     return Optional.of(
-        switch (result.verdict()) {
-          case HOLDS -> new Finding(Verdict.HOLDS, "the history is linearizable", 0);
-          case INCONCLUSIVE ->
-              Finding.inconclusive(
-                  report.reason().or(result::exhausted).orElse("the search did not finish"));
-          case VIOLATED ->
-              result.failure().isPresent()
-                  ? violation(result.failure().get(), folder)
-                  : new Finding(Verdict.VIOLATED, report.reason().orElse("not linearizable"), 0);
-        });
-  }
-
-  private static Finding violation(Failure failure, Path folder) throws IOException {
-    Files.writeString(folder.resolve("history.svg"), Picture.of(Run.HISTORY, failure));
-    String others =
-        Stream.concat(
-                ObservedWrite.of(failure.stuck(), failure.around()).stream(),
-                failure.window().stream()
-                    .skip(Math.max(0, failure.window().size() - MAX_SHOWN_OPERATIONS)))
-            .distinct()
-            .sorted(Comparator.comparingInt(Operation::invoked))
-            .map(operation -> "\n  " + Words.line(operation))
-            .collect(Collectors.joining());
-    return new Finding(
-        Verdict.VIOLATED,
-        "in " + Run.HISTORY + ", no order explains " + Words.line(failure.stuck()) + others,
-        failure.stuck().returnedLine());
+        new Finding(
+            verdict,
+            summary + details,
+            result.failure().map(failure -> failure.stuck().returnedLine()).orElse(0)));
   }
 
   @Override

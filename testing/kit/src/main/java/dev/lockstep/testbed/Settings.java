@@ -1,7 +1,7 @@
 package dev.lockstep.testbed;
 
-import dev.lockstep.history.History;
-import dev.lockstep.history.linearizability.LinearizabilityReport;
+import dev.lockstep.history.internal.check.HistoryRequest;
+import dev.lockstep.tlc.SpecException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -19,7 +19,7 @@ final class Settings {
   /** A check of a history against a model. */
   @FunctionalInterface
   interface HistoryCheck {
-    LinearizabilityReport check(History history) throws Exception;
+    HistoryRequest.Builder request() throws SpecException;
   }
 
   List<String> nodes = List.of("n1", "n2", "n3");

@@ -2,9 +2,7 @@ package dev.lockstep.testbed;
 
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.common.internal.faults.FaultKind;
-import dev.lockstep.history.Value;
-import dev.lockstep.history.linearizability.Budget;
-import dev.lockstep.history.linearizability.LinearizabilityChecker;
+import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
 import dev.lockstep.sequential.internal.SpecModel;
@@ -45,7 +43,7 @@ public final class TestBed<S> {
 
   private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]*";
   private static final int MAX_RANDOM_SEED = 1_000_000;
-  private static final int CHECKER_THREADS = 2;
+
   private static final int EXIT_VIOLATED = 1;
   private static final int EXIT_BAD_INPUT = 2;
   private static final int EXIT_INCONCLUSIVE = 3;
@@ -129,27 +127,20 @@ public final class TestBed<S> {
 
   /** Checks that the history is linearizable for a built-in model whose initial value is null. */
   public TestBed<S> history(Model model) {
-    return history(
-        new LinearizabilityChecker(model, Value.Nil.NIL, Budget.DEFAULT, CHECKER_THREADS));
+    settings.history = Optional.of(() -> HistoryRequest.linearizability(model));
+    return this;
   }
 
   /** Checks that the history is linearizable for a model in Java. */
   public TestBed<S> history(ObjectModel<?> model) {
-    return history(new LinearizabilityChecker(model, Budget.DEFAULT, CHECKER_THREADS));
+    settings.history = Optional.of(() -> HistoryRequest.linearizability(model));
+    return this;
   }
 
   /** Checks that the history is linearizable for a model in TLA+. */
   public TestBed<S> history(Path spec) {
     Path module = existing(spec);
-    settings.history =
-        Optional.of(
-            history ->
-                SpecModel.check(Judge.source(module), history, Budget.DEFAULT, CHECKER_THREADS));
-    return this;
-  }
-
-  private TestBed<S> history(LinearizabilityChecker checker) {
-    settings.history = Optional.of(checker::explain);
+    settings.history = Optional.of(() -> SpecModel.request(Judge.source(module)));
     return this;
   }
 

@@ -68,13 +68,18 @@ final class LostEventsTest {
             log("a", "gap Down1"),
             log("b", "Up1 torn gap"),
             log("c", "Up1 torn"),
+            log("e", "Up1 brace"),
             log("d", "Up1 gap Up2 header Down1 gap"));
 
     assertThat(run.json().path("files"))
         .as(run.out())
         .map(file -> file.path("runs").findValuesAsText("verdict").toString())
         .containsExactly(
-            "[inconclusive]", "[inconclusive]", "[inconclusive]", "[inconclusive, violated]");
+            "[inconclusive]",
+            "[inconclusive]",
+            "[inconclusive]",
+            "[inconclusive]",
+            "[inconclusive, violated]");
     assertThat(run.exitCode()).isEqualTo(1);
   }
 
@@ -117,6 +122,7 @@ final class LostEventsTest {
       text.append(
           switch (word) {
             case "header" -> HEADER;
+            case "brace" -> "{";
             case "gap" -> GAP;
             case "torn" -> "{\"node\":";
             default ->
