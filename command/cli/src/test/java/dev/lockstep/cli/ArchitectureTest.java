@@ -81,7 +81,8 @@ class ArchitectureTest {
           "evidence",
           "corpus",
           "draft",
-          "report");
+          "report",
+          "logcheck");
 
   @ParameterizedTest
   @FieldSource("MODULES")
