@@ -94,6 +94,7 @@ public final class LockManager<K> {
   }
 
   private final LockRules rules = new LockRules();
+private final RetryQueue retries = new RetryQueue();
   private final AtomicLong transactionCounter = new AtomicLong();
 
   /** Guards the fields below, the entries, and the fields of all transactions. */
@@ -117,20 +118,25 @@ public final class LockManager<K> {
    * the age of the first one, so it can no longer become a victim once all older transactions have
    * ended.
    *
+   * <p>Victims that were waiting for the same key are retried one after another, so that they do not
+   * meet in the same deadlock again. A retry holds up the next one for at most a second.
+   *
    * @return the result of the last attempt
-   * @throws InterruptedException if the work throws it; the work is not retried
+   * @throws InterruptedException if the work throws it, or if the thread is interrupted while it waits for a retry; the work is not retried
    * @throws E if the work throws it; the work is not retried
    */
   public <R extends @Nullable Object, E extends Exception> R run(Work<K, R, E> work)
       throws InterruptedException, E {
     requireNonNull(work, "the work cannot be null");
     long number = transactionCounter.incrementAndGet();
-    while (true) {
-      Transaction<K> attempt = new Transaction<>(this, number);
-      try (attempt) {
+    Object contestedKey = null;
+while (true) { RetryQueue.Turn turn = contestedKey == null ? null : retries.awaitTurn(contestedKey);
+Transaction<K> attempt = new Transaction<>(this, number);
+      try (turn; attempt) {
         return work.run(attempt);
       } catch (DeadlockException e) {
-        if (!attempt.isVictim) {
+        contestedKey = attempt.contestedKey;
+if (contestedKey == null) {
           throw e;
         }
       }
@@ -167,7 +173,9 @@ public final class LockManager<K> {
      */
     private boolean hasPendingRequest;
 
-    private boolean isVictim;
+    /** The key for which this transaction waited when it became a victim, if it is one. */
+private @Nullable Object contestedKey;
+
     private boolean isClosed;
 
     private Transaction(LockManager<K> manager, long number) {
@@ -389,7 +397,7 @@ public final class LockManager<K> {
         return;
       }
       Transaction<K> victim = Collections.max(cycle, Comparator.comparingLong(u -> u.number));
-      victim.isVictim = true;
+      victim.contestedKey = requireNonNull(victim.awaited).key();
       giveUp(victim);
     }
   }
@@ -462,7 +470,7 @@ public final class LockManager<K> {
     if (t.isClosed) {
       throw new IllegalStateException(t + " is closed: begin another one");
     }
-    if (t.isVictim) {
+    if (t.contestedKey != null) {
       throw new DeadlockException(t.toString());
     }
   }

@@ -1,5 +1,9 @@
 package dev.lockstep.parts;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static dev.lockstep.transactions.twophaselocking.Mode.EXCLUSIVE;
 import static dev.lockstep.transactions.twophaselocking.Mode.SHARED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,6 +84,34 @@ class LockManagerTest {
     Transaction<String> t = locks.begin();
     t.lock(key, mode);
     return t;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SHARED, 1", "SHARED, 2", "EXCLUSIVE, 2", "SHARED, 5"})
+  void transactions_that_deadlock_on_a_few_keys_need_a_few_attempts_each(Mode first, int keys) throws InterruptedException {
+    int transactions = 100;
+    AtomicInteger attempts = new AtomicInteger();
+    CountDownLatch begun = new CountDownLatch(transactions);
+    List<Call> calls = new ArrayList<>();
+    for (int i = 0; i < transactions; i++) {
+      int key = i;
+      LockManager.Work<String, Boolean, RuntimeException> work = t -> {
+        attempts.incrementAndGet();
+        begun.countDown();
+        t.lock("k" + key % keys, first);
+        begun.await();
+        Waiting.injectDelay(Duration.ofMillis(1));
+        t.lock("k" + (key + 1) % keys, EXCLUSIVE);
+        return true;
+      };
+      calls.add(Call.start(() -> locks.run(work)));
+    }
+
+    for (Call call : calls) {
+      assertThat(call.end()).isEqualTo(true);
+    }
+    assertThat(attempts.get()).isBetween(transactions + 1, 5 * transactions);
+    assertThat(locks.lockedKeys()).isZero();
   }
 
   @Test
