@@ -115,8 +115,9 @@ public final class PemFiles {
     X509Certificate own = firstCertificate(certificate, contents.certificate());
     // Client or server mode is chosen for each connection, so this context serves both ends.
     SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
-    try {
-      builder.keyManager(stream(contents.certificate()), stream(contents.key()));
+    String privateKey;
+try { privateKey = toPkcs8(contents.key(), own.getPublicKey());
+ builder.keyManager(stream(contents.certificate()), stream(privateKey));
     } catch (IllegalArgumentException e) {
       throw malformed(certificate + " or " + key, e);
     }
@@ -125,10 +126,27 @@ public final class PemFiles {
     } catch (IllegalArgumentException e) {
       throw malformed(authorities.toString(), e);
     }
-    if (!isPair(own.getPublicKey(), contents.key())) {
-      throw new IOException(key + " is not the key of the first certificate in " + certificate);
+    if (!isPair(own.getPublicKey(), privateKey)) {
+      throw wrongKey();
     }
     return new Loaded(contents, own, ((JdkSslContext) builder.build()).context());
+  }
+
+  private String toPkcs8(String pem, PublicKey publicKey) throws IOException {
+    for (String algorithm : List.of("RSA", "EC")) {
+      byte[] traditional = firstBlock(pem, algorithm + " PRIVATE KEY");
+      if (traditional.length > 0) {
+        if (!algorithm.equals(publicKey.getAlgorithm())) {
+          throw wrongKey();
+        }
+        return Pkcs8.wrap(traditional, publicKey);
+      }
+    }
+    return pem;
+  }
+
+  private IOException wrongKey() {
+    return new IOException(key + " is not the key of the first certificate in " + certificate);
   }
 
   private static X509Certificate firstCertificate(Path file, String pem) throws IOException {
@@ -178,7 +196,7 @@ public final class PemFiles {
     return new IOException(
         files
             + " has the wrong format: certificates have to be in PEM, and the key an RSA or EC key"
-            + " in PKCS #8, as from openssl pkcs8 -topk8 -nocrypt",
+            + " without a password, in PKCS #8, PKCS #1 or SEC 1",
         cause);
   }
 }

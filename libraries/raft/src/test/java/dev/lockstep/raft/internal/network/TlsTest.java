@@ -1,5 +1,10 @@
 package dev.lockstep.raft.internal.network;
 
+import java.util.Base64;
+import io.netty.pkitesting.CertificateBuilder;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.netty.pkitesting.X509Bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -130,6 +135,24 @@ class TlsTest {
     assertThatThrownBy(() -> Tls.fromPem(text, text, text))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(text.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rsa2048, RSA, 26", "ecp256, EC, 28", "ecp384, EC, 25"})
+  void a_key_in_pkcs1_or_sec1_is_read_and_must_match_its_certificate(CertificateBuilder.Algorithm algorithm, String label, int pkcs8HeaderBytes) throws Exception {
+    X509Bundle own = new CertificateBuilder().subject("CN=b").algorithm(algorithm).addSanUriName("lockstep:shop/b").setIsCertificateAuthority(true).buildSelfSigned();
+    byte[] pkcs8 = own.getKeyPair().getPrivate().getEncoded();
+    String text = Base64.getMimeEncoder().encodeToString(Arrays.copyOfRange(pkcs8, pkcs8HeaderBytes, pkcs8.length));
+    Path key = Files.writeString(folder.resolve("key"), "-----BEGIN %s PRIVATE KEY-----\n%s\n-----END %s PRIVATE KEY-----\n".formatted(label, text, label));
+    Path certificate = Files.writeString(folder.resolve("own"), own.getCertificatePEM());
+    Path other = Files.writeString(folder.resolve("other"), authority.rootPem());
+
+    SSLContext tls = Tls.fromPem(certificate, key, certificate);
+    TestEndpoint sender = endpoint(tls);
+    sender.send(endpoint(tls).listen(), List.of(new byte[1]));
+
+    assertThat(sender.frames.take()).hasSize(1);
+    assertThatThrownBy(() -> Tls.fromPem(other, key, other)).hasMessageContaining("is not the key");
   }
 
   private TestEndpoint endpoint(@Nullable SSLContext tls) {
