@@ -32,12 +32,13 @@ final class ClusterChangeHandler {
   private static final class PendingChange {
     final PendingRequest request;
     final ClusterChange change;
+final long arrivalNanos;
     long ticks;
     boolean begun;
     @Nullable AddressSurvey survey;
     long nextSurveyTicks;
 
-    PendingChange(PendingRequest request) {
+    PendingChange(PendingRequest request, long arrivalNanos) { this.arrivalNanos = arrivalNanos;
       this.request = request;
       this.change = WireDecoder.decode(request.request().items().getFirst(), ClusterChange::read);
     }
@@ -46,20 +47,21 @@ final class ClusterChangeHandler {
   private final NodeContext context;
   private final Replica replica;
   private final Readiness readiness;
+private final MemberMonitor monitor;
   private final List<PendingChange> pendingChanges = new ArrayList<>();
   private int transferTicksLeft;
   private int ticksUntilHandOver;
   private int handOvers;
   private boolean hasSentTimeoutNow;
 
-  ClusterChangeHandler(NodeContext context, Readiness readiness) {
+  ClusterChangeHandler(NodeContext context, Readiness readiness, MemberMonitor monitor) { this.monitor = monitor;
     this.readiness = readiness;
     this.context = context;
     this.replica = context.replica();
   }
 
   void add(PendingRequest request) {
-    pendingChanges.add(new PendingChange(request));
+    pendingChanges.add(new PendingChange(request, context.tasks().nanos()));
   }
 
   boolean isTransferring() {
@@ -175,7 +177,7 @@ final class ClusterChangeHandler {
     if (rest.isEmpty()) {
       return fail(pending, name + " is the last voter");
     }
-    if (2 * rest.stream().filter(this::isReachable).count() <= rest.size()) {
+    if (2 * rest.stream().filter(voter -> isAlive(voter, pending)).count() <= rest.size()) {
       return isOverdue(pending)
           ? fail(
               pending,
@@ -256,7 +258,7 @@ final class ClusterChangeHandler {
               name + " is not ready to lead: its state machine is restoring or does not answer")
           : Optional.empty();
     }
-    if (isReachable(name) && replica.step(new Input.TransferLeadership(name))) {
+    if (monitor.isReachable(name) && replica.step(new Input.TransferLeadership(name))) {
       pending.begun = true;
       transferTicksLeft = TRANSFER_TIMEOUT_TICKS;
     } else if (isOverdue(pending)) {
@@ -265,8 +267,14 @@ final class ClusterChangeHandler {
     return Optional.empty();
   }
 
-  private boolean isReachable(NodeId name) {
-    return name.equals(context.name()) || context.peers().isConnected(name);
+  /**
+   * Returns whether a voter has been heard since a request arrived. A machine that has just failed
+   * still counts as reachable, so that suffices only if the client cannot wait for a heartbeat.
+   */
+  private boolean isAlive(NodeId voter, PendingChange pending) {
+    return monitor.isReachable(voter)
+        && (monitor.wasHeardSince(voter, pending.arrivalNanos)
+            || pending.change.timeoutNanos() < context.settings().electionTimeoutNanos());
   }
 
   /**

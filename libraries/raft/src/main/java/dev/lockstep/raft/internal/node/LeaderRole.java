@@ -40,13 +40,13 @@ final class LeaderRole {
   private long ticks;
 
   LeaderRole(
-      NodeContext context, EntryApplier applier, Readiness readiness, Supplier<NodeReport> status) {
+      NodeContext context, EntryApplier applier, Readiness readiness, MemberMonitor monitor, Supplier<NodeReport> status) {
     this.context = context;
     this.replica = context.replica();
     this.applier = applier;
     this.status = status;
     this.proposals = new ProposalQueue(context, applier);
-    this.changes = new ClusterChangeHandler(context, readiness);
+    this.changes = new ClusterChangeHandler(context, readiness, monitor);
     this.reads = new ReadQueue(context, this::onLeadershipConfirmed, this::onReadIndexGranted);
   }
 

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a node knows about the members for its status. No decision depends on it. */
+/** Collects what a node knows about the members for its status, and for changes of the cluster. */
 final class MemberMonitor {
 
   private static final class Contact {
@@ -113,6 +113,18 @@ final class MemberMonitor {
     return new NodeReport.Details(context.peers().incarnation(), isRemoved, List.copyOf(members));
   }
 
+  /** Returns whether a member is connected, and was heard within an election timeout. */
+  boolean isReachable(NodeId name) {
+    return wasHeardSince(name, context.tasks().nanos() - context.settings().electionTimeoutNanos());
+  }
+
+  /** Returns whether a member is connected, and was heard at or after the given time. */
+  boolean wasHeardSince(NodeId name, long nanos) {
+    Contact contact = contacts.get(name);
+    return name.equals(context.name())
+        || (contact != null && contact.nanos - nanos >= 0 && context.peers().isConnected(name));
+  }
+
   private MemberReport report(ClusterMember member, boolean isVoter) {
     PeerConnections peers = context.peers();
     NodeId name = member.name();
@@ -137,7 +149,7 @@ final class MemberMonitor {
     }
     long silentNanos = context.tasks().nanos() - contact.nanos;
     boolean isReachable =
-        peers.isConnected(name) && silentNanos <= context.settings().electionTimeoutNanos();
+        isReachable(name);
     return new MemberReport(
         name,
         address,

@@ -275,7 +275,7 @@ final class NodeCoordinator implements PeerConnections.Listener {
   private void syncRole() {
     election.syncWithCore();
     if (leadership == null && replica.isLeader()) {
-      leadership = new LeaderRole(context, applier, readiness, this::report);
+      leadership = new LeaderRole(context, applier, readiness, monitor, this::report);
       updateConnections();
     } else if (leadership != null && !replica.isLeader()) {
       leadership.close();

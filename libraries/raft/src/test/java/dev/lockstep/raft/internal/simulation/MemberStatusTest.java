@@ -1,5 +1,7 @@
 package dev.lockstep.raft.internal.simulation;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static dev.lockstep.raft.internal.simulation.SimulationScheduler.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,6 +70,24 @@ final class MemberStatusTest {
     assertThat(cluster.hosts)
         .filteredOn(host -> host.details().isRemoved())
         .containsExactly(follower);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void no_healthy_voter_is_removed_while_another_is_silent(int silentTimeouts) {
+    SimulatedHost silent = follower();
+    for (SimulatedHost host : cluster.hosts) {
+      cluster.network.link(silent.name, host.name).cut();
+      cluster.network.link(host.name, silent.name).cut();
+    }
+    cluster.scheduler.run(silentTimeouts * TIMEOUT);
+
+    for (SimulatedHost host : cluster.hosts) {
+      if (!host.equals(silent)) {
+        assertThat(user.change(ClusterChange.Kind.REMOVE, host.name).reason()).contains("remove the failed members first");
+      }
+    }
+    assertThat(user.change(ClusterChange.Kind.REMOVE, silent.name).outcome()).isEqualTo(CallResult.Outcome.DONE);
   }
 
   private SimulatedHost follower() {
