@@ -94,7 +94,7 @@ public final class LockManager<K> {
   }
 
   private final LockRules rules = new LockRules();
-private final RetryQueue retries = new RetryQueue();
+  private final RetryQueue retries = new RetryQueue();
   private final AtomicLong transactionCounter = new AtomicLong();
 
   /** Guards the fields below, the entries, and the fields of all transactions. */
@@ -118,11 +118,12 @@ private final RetryQueue retries = new RetryQueue();
    * the age of the first one, so it can no longer become a victim once all older transactions have
    * ended.
    *
-   * <p>Victims that were waiting for the same key are retried one after another, so that they do not
-   * meet in the same deadlock again. A retry holds up the next one for at most a second.
+   * <p>Victims that were waiting for the same key are retried one after another, so that they do
+   * not meet in the same deadlock again. A retry holds up the next one for at most a second.
    *
    * @return the result of the last attempt
-   * @throws InterruptedException if the work throws it, or if the thread is interrupted while it waits for a retry; the work is not retried
+   * @throws InterruptedException if the work throws it, or if the thread is interrupted while it
+   *     waits for a retry; the work is not retried
    * @throws E if the work throws it; the work is not retried
    */
   public <R extends @Nullable Object, E extends Exception> R run(Work<K, R, E> work)
@@ -130,13 +131,15 @@ private final RetryQueue retries = new RetryQueue();
     requireNonNull(work, "the work cannot be null");
     long number = transactionCounter.incrementAndGet();
     Object contestedKey = null;
-while (true) { RetryQueue.Turn turn = contestedKey == null ? null : retries.awaitTurn(contestedKey);
-Transaction<K> attempt = new Transaction<>(this, number);
-      try (turn; attempt) {
+    while (true) {
+      RetryQueue.Turn turn = contestedKey == null ? null : retries.awaitTurn(contestedKey);
+      Transaction<K> attempt = new Transaction<>(this, number);
+      try (turn;
+          attempt) {
         return work.run(attempt);
       } catch (DeadlockException e) {
         contestedKey = attempt.contestedKey;
-if (contestedKey == null) {
+        if (contestedKey == null) {
           throw e;
         }
       }
@@ -174,7 +177,7 @@ if (contestedKey == null) {
     private boolean hasPendingRequest;
 
     /** The key for which this transaction waited when it became a victim, if it is one. */
-private @Nullable Object contestedKey;
+    private @Nullable Object contestedKey;
 
     private boolean isClosed;
 

@@ -1,8 +1,8 @@
 package dev.lockstep.parts;
 
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,9 +1,5 @@
 package dev.lockstep.parts;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static dev.lockstep.transactions.twophaselocking.Mode.EXCLUSIVE;
 import static dev.lockstep.transactions.twophaselocking.Mode.SHARED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,11 +29,15 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class LockManagerTest {
@@ -88,22 +88,24 @@ class LockManagerTest {
 
   @ParameterizedTest
   @CsvSource({"SHARED, 1", "SHARED, 2", "EXCLUSIVE, 2", "SHARED, 5"})
-  void transactions_that_deadlock_on_a_few_keys_need_a_few_attempts_each(Mode first, int keys) throws InterruptedException {
+  void transactions_that_deadlock_on_a_few_keys_need_a_few_attempts_each(Mode first, int keys)
+      throws InterruptedException {
     int transactions = 100;
     AtomicInteger attempts = new AtomicInteger();
     CountDownLatch begun = new CountDownLatch(transactions);
     List<Call> calls = new ArrayList<>();
     for (int i = 0; i < transactions; i++) {
       int key = i;
-      LockManager.Work<String, Boolean, RuntimeException> work = t -> {
-        attempts.incrementAndGet();
-        begun.countDown();
-        t.lock("k" + key % keys, first);
-        begun.await();
-        Waiting.injectDelay(Duration.ofMillis(1));
-        t.lock("k" + (key + 1) % keys, EXCLUSIVE);
-        return true;
-      };
+      LockManager.Work<String, Boolean, RuntimeException> work =
+          t -> {
+            attempts.incrementAndGet();
+            begun.countDown();
+            t.lock("k" + key % keys, first);
+            begun.await();
+            Waiting.injectDelay(Duration.ofMillis(1));
+            t.lock("k" + (key + 1) % keys, EXCLUSIVE);
+            return true;
+          };
       calls.add(Call.start(() -> locks.run(work)));
     }
 

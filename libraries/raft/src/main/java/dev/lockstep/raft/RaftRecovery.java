@@ -35,6 +35,7 @@ public final class RaftRecovery {
   private final Map<NodeId, String> members;
   private Optional<String> clusterId = Optional.empty();
   private boolean acceptsDamage;
+  private boolean keepsIndexes;
 
   private RaftRecovery(Map<NodeId, String> members) {
     this.members = members;
@@ -67,9 +68,22 @@ public final class RaftRecovery {
     return this;
   }
 
-  /** Lets {@link #recover} use a damaged directory, and drop all entries from the damage on. */
+  /**
+   * Lets {@link #recover} use damaged directories, and end the log before the first entry that is
+   * intact in none of them.
+   */
   public RaftRecovery acceptDamage() {
     acceptsDamage = true;
+    return this;
+  }
+
+  /**
+   * Lets the new cluster continue directly after the last restored index. It then gives the {@link
+   * CommandIndex indexes} of lost commands to new ones, so fencing tokens can go back. By default,
+   * the indexes jump ahead to a number that grows with the time of the restore.
+   */
+  public RaftRecovery keepIndexes() {
+    keepsIndexes = true;
     return this;
   }
 
@@ -98,17 +112,35 @@ public final class RaftRecovery {
    * @throws IllegalArgumentException if the name is not one of the members
    */
   public Report recover(Path survivor, String name, Path directory) throws IOException {
-    return new Report(NewCluster.recover(survivor, acceptsDamage, founder(name), directory));
-  }
-
-  private FolderWriter.Founder founder(String name) {
-    return new FolderWriter.Founder(clusterId, members, ClusterMember.checkName(name));
+    return recover(List.of(survivor), name, directory);
   }
 
   /**
-   * The description of a directory or a backup. To choose the directory from which to recover a
-   * cluster, take the one with the highest {@link #lastTerm}. If several have that term, take the
-   * one with the highest {@link #lastIndex}.
+   * Makes the directory of one member from the directories of several stopped nodes, like {@link
+   * #recover(Path, String, Path)}. The new cluster gets the most up-to-date of their logs, and each
+   * entry is taken from a directory in which it is intact. Damage needs no {@link #acceptDamage} if
+   * the other directories provably make up for it.
+   *
+   * @param survivors directories of the same cluster, in any order
+   * @throws IOException for the same reasons as with one survivor, or if the survivors belong to
+   *     different clusters or have committed different entries
+   * @throws IllegalArgumentException if there is no survivor, or the name is not one of the members
+   */
+  public Report recover(List<Path> survivors, String name, Path directory) throws IOException {
+    if (survivors.isEmpty()) {
+      throw new IllegalArgumentException("name at least one surviving directory");
+    }
+    return new Report(NewCluster.recover(survivors, acceptsDamage, founder(name), directory));
+  }
+
+  private FolderWriter.Founder founder(String name) {
+    return new FolderWriter.Founder(
+        clusterId, members, ClusterMember.checkName(name), keepsIndexes);
+  }
+
+  /**
+   * The description of a directory or a backup. Of two logs, the one with the higher {@link
+   * #lastTerm} is more up to date. If the terms are equal, the higher {@link #lastIndex} decides.
    */
   public static final class Report {
 

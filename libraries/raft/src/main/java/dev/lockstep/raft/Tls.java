@@ -27,7 +27,8 @@ public final class Tls {
    *
    * @param certificate the certificate of this node or client, followed by any intermediate
    *     certificates
-   * @param key the unencrypted private key, in PKCS #8 ({@code BEGIN PRIVATE KEY}), PKCS #1 ({@code BEGIN RSA PRIVATE KEY}) or SEC 1 ({@code BEGIN EC PRIVATE KEY})
+   * @param key the unencrypted private key, in PKCS #8 ({@code BEGIN PRIVATE KEY}), PKCS #1 ({@code
+   *     BEGIN RSA PRIVATE KEY}) or SEC 1 ({@code BEGIN EC PRIVATE KEY})
    * @param authorities the certificates of the trusted authorities; no other authority is trusted
    * @throws IOException if a file cannot be read, or does not have the expected format, or if the
    *     key does not belong to the certificate

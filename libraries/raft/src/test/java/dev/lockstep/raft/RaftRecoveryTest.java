@@ -177,6 +177,57 @@ final class RaftRecoveryTest {
     assertThat(stateOf("new")).isEqualTo("<1><2>");
   }
 
+  @Test
+  void each_new_cluster_has_higher_indexes_than_all_earlier_ones() throws IOException {
+    Path backup = Files.write(folder.resolve("backup"), golden());
+    recovery.restore(backup, "a", folder.resolve("old"));
+    long first = nextIndexIn("old");
+    recover("recovered");
+    long second = nextIndexIn("recovered");
+    recovery.restore(backup, "a", folder.resolve("again"));
+    long third = nextIndexIn("again");
+    recovery.keepIndexes().restore(backup, "a", folder.resolve("kept"));
+
+    assertThat(first).isGreaterThan(1_000_000_000);
+    assertThat(second).isStrictlyBetween(first + 100, third - 100);
+    assertThat(stateOf("recovered")).isEqualTo(GOLDEN_STATE + "++");
+    assertThat(nextIndexIn("kept")).isLessThan(100);
+  }
+
+  @Test
+  void a_log_without_a_watermark_is_reported_and_is_recovered_whole() throws IOException {
+    write(node("shop", "old"));
+    Files.delete(folder.resolve("old/watermark.copy"));
+    Files.write(folder.resolve("old/watermark"), new byte[0]);
+
+    assertThat(RaftRecovery.inspect(folder.resolve("old")).damage())
+        .singleElement()
+        .asString()
+        .contains("watermark");
+    assertThatThrownBy(() -> stateOf("old")).hasMessageContaining("may have lost its end");
+    recovery.acceptDamage();
+    recover("new");
+    assertThat(stateOf("new")).isEqualTo(GOLDEN_STATE);
+  }
+
+  @Test
+  void folders_of_different_clusters_are_not_combined() throws IOException {
+    write(node("shop", "old"));
+    write(node("shop", "other"));
+    List<Path> both = List.of(folder.resolve("old"), folder.resolve("other"));
+
+    assertThatThrownBy(() -> recovery.acceptDamage().recover(both, "a", folder.resolve("new")))
+        .hasMessageContaining("belong to different clusters");
+    assertThat(folder.resolve("new")).doesNotExist();
+  }
+
+  private long nextIndexIn(String directory) throws IOException {
+    try (RaftNode node = node("shop", directory).start()) {
+      node.submit("+".getBytes(UTF_8)).join();
+      return node.client().status().join().commitIndex();
+    }
+  }
+
   private RaftRecovery.Report recover(String target) throws IOException {
     return recovery.recover(folder.resolve("old"), "a", folder.resolve(target));
   }

@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the data folders that release 9e96f2d3 has written: those of the founder a and of the later
- * member d. The archive is the result of {@link #write} with {@link OldRelease}, and must never be
- * written again by a later version.
+ * Opens the data folders that releases have written: those of the founder a and of the later member
+ * d. Each archive is the result of {@link #write} with its release, and must never be written again
+ * by a later version.
  */
 @Tag("ci")
 @Timeout(120)
@@ -34,10 +35,11 @@ final class ReleasedFoldersTest {
 
   private static final int COMMANDS = 104;
 
-  @Test
-  void the_folders_of_a_founder_and_of_a_later_member_open_whole(@TempDir Path folder)
-      throws IOException {
-    ZipFiles.extract(requireNonNull(getClass().getResourceAsStream("9e96f2d3.zip")), folder);
+  @ParameterizedTest
+  @ValueSource(strings = {"9e96f2d3", "71b5edbc"})
+  void the_folders_of_a_founder_and_of_a_later_member_open_whole(
+      String release, @TempDir Path folder) throws IOException {
+    ZipFiles.extract(requireNonNull(getClass().getResourceAsStream(release + ".zip")), folder);
     Release current = new ReleaseAdapter();
     // The second start reads the old files together with what the first start has added.
     for (int length = COMMANDS; length < COMMANDS + 2; length++) {

@@ -45,6 +45,11 @@ final class NewClusterOptions {
       description = "The new cluster's id (default: the original's).")
   @Nullable String cluster;
 
+  @Option(
+      names = "--keep-indexes",
+      description = "Do not let the indexes jump ahead. Fencing tokens can then go back.")
+  boolean keepsIndexes;
+
   FolderWriter.Founder founder() throws InputException {
     try {
       Map<NodeId, String> addresses = new TreeMap<>();
@@ -59,7 +64,7 @@ final class NewClusterOptions {
             "--members: '" + member + "' repeats a name or an address");
       }
       return new FolderWriter.Founder(
-          Optional.ofNullable(cluster), addresses, ClusterMember.checkName(node));
+          Optional.ofNullable(cluster), addresses, ClusterMember.checkName(node), keepsIndexes);
     } catch (IllegalArgumentException e) {
       throw InputException.from(e);
     }

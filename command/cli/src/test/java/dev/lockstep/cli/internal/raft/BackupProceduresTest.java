@@ -130,16 +130,45 @@ final class BackupProceduresTest {
       node.submit(bytes("first")).join();
       node.submit(bytes("second")).join();
     }
-    Path segment = folder.resolve("old-a").resolve("%018d.log".formatted(1));
-    byte[] content = Files.readAllBytes(segment);
-    content[new String(content, StandardCharsets.ISO_8859_1).indexOf("second")] ^= 1;
-    Files.write(segment, content);
+    damage("old-a", "second");
 
     CommandRun.of("raft", "inspect", path("old-a")).assertViolated().contains(".log");
     CommandRun.of("raft", "inspect", path("none")).assertBadInput().contains("does not exist");
     make("recover", path("old-a"), single, "a").assertBadInput().contains("--accept-damage");
     make("recover", path("old-a"), single, "a", "--accept-damage").assertSucceeded();
     assertThat(start(single, "a", "new").query(bytes("")).join()).isEqualTo(bytes("first"));
+  }
+
+  @Test
+  void folders_that_are_damaged_in_different_places_are_recovered_together() throws IOException {
+    List<RaftNode> old = startAll(original, "old");
+    for (String name : original.keySet()) {
+      old.getFirst().submit(bytes("<entry " + name + ">")).join();
+    }
+    // A node takes over only when it has the whole log.
+    original.keySet().forEach(name -> old.getFirst().client().transferLeadership(name).join());
+    old.forEach(RaftNode::close);
+    for (String name : original.keySet()) {
+      damage("old-" + name, "<entry " + name + ">");
+    }
+    // This node begins a repair, which sets its log aside.
+    start(original, "a", "old").close();
+
+    Map<String, String> pair = addresses("a", "b");
+    make("recover", path("old-a"), pair, "a", path("old-b"), path("old-c"))
+        .assertSucceeded()
+        .contains("indexes jump ahead");
+    make("recover", path("old-c"), pair, "b", path("old-b"), path("old-a")).assertSucceeded();
+
+    assertThat(startAll(pair, "new").getFirst().query(bytes("")).join())
+        .isEqualTo(bytes("<entry a><entry b><entry c>"));
+  }
+
+  private void damage(String directory, String text) throws IOException {
+    Path segment = folder.resolve(directory).resolve("%018d.log".formatted(1));
+    byte[] content = Files.readAllBytes(segment);
+    content[new String(content, StandardCharsets.ISO_8859_1).indexOf(text)] ^= 1;
+    Files.write(segment, content);
   }
 
   private JsonNode inspect(String directory) throws IOException {

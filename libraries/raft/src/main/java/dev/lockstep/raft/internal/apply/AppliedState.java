@@ -4,6 +4,7 @@ import dev.lockstep.raft.internal.runtime.TaskRunner.Action;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,9 +71,19 @@ public final class AppliedState {
     advanceTo(entryIndex, change);
   }
 
-  /** Restores the snapshot with this index, unless the state already includes it. */
-  public void restore(long snapshotIndex, Action change) throws IOException {
-    advanceTo(snapshotIndex, change);
+  /**
+   * Restores the snapshot with this index, unless the state already includes it.
+   *
+   * @param verify throws an exception if the stream has not delivered the whole snapshot
+   */
+  public void restore(long snapshotIndex, InputStream in, Action verify) throws IOException {
+    Action makeEmpty = isEmpty() ? () -> {} : this::returnToEmptyState;
+    advanceTo(
+        snapshotIndex,
+        () -> {
+          state.restore(in, makeEmpty);
+          verify.run();
+        });
   }
 
   /** Undoes a failed restore, because the leader sends the whole log instead of a snapshot. */
@@ -85,8 +96,7 @@ public final class AppliedState {
     }
     ByteArrayOutputStream image = new ByteArrayOutputStream();
     empty.get().writeTo(image);
-    state.restore(new ByteArrayInputStream(image.toByteArray()));
-    index = 0;
+    state.restore(new ByteArrayInputStream(image.toByteArray()), () -> {});
   }
 
   private void advanceTo(long newIndex, Action change) throws IOException {

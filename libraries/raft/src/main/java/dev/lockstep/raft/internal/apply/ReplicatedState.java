@@ -2,6 +2,7 @@ package dev.lockstep.raft.internal.apply;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lockstep.raft.internal.runtime.TaskRunner;
 import dev.lockstep.raft.internal.wire.CallResult;
 import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.ClientFrame.Reply;
@@ -188,10 +189,21 @@ public final class ReplicatedState {
     };
   }
 
-  /** Replaces the sessions and the state machine's state with the contents of a snapshot. */
-  public void restore(InputStream in) throws IOException {
-    sessions.restore(new DataInputStream(in));
-    application.restore(in);
+  /**
+   * Replaces the sessions and the state machine's state with the contents of a snapshot.
+   *
+   * @param makeEmpty runs first if the snapshot has only commands, which need the empty state
+   */
+  public void restore(InputStream in, TaskRunner.Action makeEmpty) throws IOException {
+    DataInputStream data = new DataInputStream(in);
+    int version = data.readUnsignedByte();
+    entryIndex = 0;
+    if (version == PackedLog.VERSION) {
+      PackedLog.restore(data, this, makeEmpty);
+    } else {
+      sessions.restore(version, data);
+      application.restore(in);
+    }
   }
 
   /** Splits the results of a request into reply frames of limited size and duration. */

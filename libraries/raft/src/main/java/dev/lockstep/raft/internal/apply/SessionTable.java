@@ -88,8 +88,7 @@ final class SessionTable {
     };
   }
 
-  void restore(DataInputStream in) throws IOException {
-    int version = in.readUnsignedByte();
+  void restore(int version, DataInputStream in) throws IOException {
     if (version != VERSION) {
       throw new IOException(
           "the snapshot has sessions of version " + version + ": use a newer lockstep-raft");

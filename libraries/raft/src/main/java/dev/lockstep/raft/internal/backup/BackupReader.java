@@ -79,13 +79,13 @@ public final class BackupReader implements BackupSource {
     byte[] expected = digest.digest();
     check(Arrays.equals(expected, read(expected.length)), "its digest is wrong");
     recordOffset = offset;
-    check(in.read() < 0, "more bytes follow its end");
+    check(readUpTo(1).length == 0, "more bytes follow its end");
     return expected;
   }
 
   private void readHeader() throws IOException {
     byte[] magic = ByteBuffer.allocate(Long.BYTES).putLong(BackupFormat.MAGIC).array();
-    byte[] header = in.readNBytes(BackupFormat.HEADER_BYTES);
+    byte[] header = readUpTo(BackupFormat.HEADER_BYTES);
     int known = Math.min(header.length, magic.length);
     if (!Arrays.equals(header, 0, known, magic, 0, known)) {
       throw new IOException(
@@ -159,7 +159,15 @@ public final class BackupReader implements BackupSource {
   }
 
   private byte[] read(int length) throws IOException {
-    return count(in.readNBytes(length), length);
+    return count(readUpTo(length), length);
+  }
+
+  private byte[] readUpTo(int length) throws IOException {
+    try {
+      return in.readNBytes(length);
+    } catch (IOException e) {
+      throw new DamagedBackupException(name, offset, "cannot be read: " + e.getMessage());
+    }
   }
 
   private byte[] count(byte[] bytes, int expectedLength) throws IOException {

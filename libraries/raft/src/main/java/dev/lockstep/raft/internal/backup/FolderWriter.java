@@ -7,6 +7,7 @@ import dev.lockstep.core.NodeId;
 import dev.lockstep.raft.internal.apply.ReplicatedState;
 import dev.lockstep.raft.internal.io.RaftStorage;
 import dev.lockstep.raft.internal.peer.DiskIdentity;
+import dev.lockstep.raft.internal.peer.IndexJump;
 import dev.lockstep.raft.internal.replica.RecoveredState;
 import dev.lockstep.raft.internal.wire.BackupPart;
 import dev.lockstep.raft.internal.wire.ClientFrame;
@@ -16,6 +17,7 @@ import dev.lockstep.raft.internal.wire.WireEncoder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +38,10 @@ public final class FolderWriter {
    *
    * @param cluster the id of the new cluster, or an empty value to keep the original id
    * @param members the names and addresses of all founders
+   * @param keepsIndexes whether the log continues without an {@link IndexJump}
    */
-  public record Founder(Optional<String> cluster, Map<NodeId, String> members, NodeId name) {
+  public record Founder(
+      Optional<String> cluster, Map<NodeId, String> members, NodeId name, boolean keepsIndexes) {
 
     /** Throws an {@link IllegalArgumentException} if the founder is not one of the members. */
     public Founder {
@@ -59,10 +63,14 @@ public final class FolderWriter {
   private long unsyncedBytes;
 
   /** Creates a writer for a storage that has not been recovered yet. */
-  public FolderWriter(RaftStorage storage, Founder founder, RandomGenerator random) {
+  public FolderWriter(RaftStorage storage, Founder founder, Instant now, RandomGenerator random)
+      throws IOException {
     this.storage = storage;
     this.founder = founder;
-    this.disk = random.nextLong(1, Long.MAX_VALUE);
+    this.disk =
+        founder.keepsIndexes()
+            ? random.nextLong(1, Long.MAX_VALUE)
+            : IndexJump.newDiskId(now, random);
   }
 
   /** Copies the source, and returns the founder's identity. */
@@ -82,7 +90,8 @@ public final class FolderWriter {
     long sessionBase = ReplicatedState.sessionBase(ByteBuffer.wrap(origin).getLong() >>> 1);
     storage.append(++index, term, new EntryPayload.SessionReset(sessionBase).encode());
     storage.saveVote(term, Raft.NOBODY.name());
-    return saveIdentity(HexFormat.of().formatHex(origin, 0, ORIGIN_BYTES));
+    return saveIdentity(
+        HexFormat.of().formatHex(origin, 0, ORIGIN_BYTES), founder.keepsIndexes() ? 0 : index);
   }
 
   private void accept(BackupPart part) throws IOException {
@@ -91,7 +100,7 @@ public final class FolderWriter {
         start = first;
         index = first.snapshotIndex();
         // Without this mark, a node would start from whatever a crash has left here.
-        saveIdentity(DiskIdentity.INCOMPLETE);
+        saveIdentity(DiskIdentity.INCOMPLETE, 0);
         snapshot = index == 0 ? null : storage.createSnapshot(index);
       }
       case BackupPart.Chunk(byte[] bytes) -> requireNonNull(snapshot).write(bytes, 0, bytes.length);
@@ -153,6 +162,10 @@ public final class FolderWriter {
   private byte[] origin(byte[] sourceDigest) {
     MessageDigest digest = BackupFormat.newDigest();
     digest.update(sourceDigest);
+    if (!founder.keepsIndexes()) {
+      // Founders that disagree about the jump must not form a cluster.
+      digest.update((byte) 1);
+    }
     return digest.digest(
         new WireEncoder()
             .text(cluster())
@@ -160,9 +173,9 @@ public final class FolderWriter {
             .toBytes());
   }
 
-  private DiskIdentity saveIdentity(String origin) throws IOException {
+  private DiskIdentity saveIdentity(String origin, long jumpFrom) throws IOException {
     DiskIdentity identity =
-        DiskIdentity.restored(cluster(), founder.name(), disk, founders(disk), origin);
+        DiskIdentity.restored(cluster(), founder.name(), disk, founders(disk), origin, jumpFrom);
     storage.saveIdentity(identity.encode());
     storage.sync();
     return identity;

@@ -134,11 +134,10 @@ public final class Inspector {
     }
     folder.removalWarning().ifPresent(advice::add);
     if (folder.last().index() == 0) {
-      advice.add("No new cluster can be made from this folder. Use another folder, or a backup.");
-    } else {
       advice.add(
-          "If the majority is lost for good, recover from the surviving folder with the highest"
-              + " last term, and among those the highest last index.");
+          "No new cluster can be made from this folder alone. Add other folders, or use a backup.");
+    } else {
+      advice.add("If the majority is lost for good, recover from all surviving folders together.");
     }
     return advice;
   }

@@ -1,29 +1,42 @@
 package dev.lockstep.raft.internal.backup;
 
+import dev.lockstep.raft.internal.peer.DiskIdentity;
+import dev.lockstep.raft.internal.peer.IndexJump;
 import dev.lockstep.raft.internal.storage.FileStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Makes the folder of one founder of a new cluster, from a backup or from a surviving folder. */
+/** Makes the folder of one founder of a new cluster, from a backup or from surviving folders. */
 public final class NewCluster {
 
   /** Signals that a damaged folder was not used, because the operator has not accepted the loss. */
   public static final class ConsentException extends IOException {
 
-    /** The last words of the message, which name the setting of the Java API. */
-    public static final String SETTING = "acceptDamage()";
-
     private static final long serialVersionUID = 1;
 
+    private final String explanation;
+
     ConsentException(String explanation) {
-      super(explanation + "\nUse an intact folder if you have one. To accept this, add " + SETTING);
+      this.explanation = explanation;
+    }
+
+    @Override
+    public String getMessage() {
+      return messageFor("acceptDamage()");
+    }
+
+    /** Returns the message, with the name of the setting that accepts the loss. */
+    public String messageFor(String setting) {
+      return explanation
+          + "\nAdd the folders of other nodes if you have any. To accept this, add "
+          + setting;
     }
   }
 
@@ -35,63 +48,27 @@ public final class NewCluster {
     return write(BackupReader.of(backup), founder, target, List.of());
   }
 
-  /** Copies the data of a survivor to an empty folder, and returns that folder's description. */
+  /** Merges the data of survivors into an empty folder, and returns that folder's description. */
   public static Inspection recover(
-      Path survivor, boolean acceptsDamage, FolderWriter.Founder founder, Path target)
+      List<Path> folders, boolean acceptsDamage, FolderWriter.Founder founder, Path target)
       throws IOException {
-    OptionalLong user = SurvivingFolder.findUser(survivor);
-    if (user.isPresent()) {
-      throw new IOException(
-          "a node is running in %s (pid %s): stop all old nodes first"
-              .formatted(survivor, user.getAsLong()));
+    Survivors survivors = new Survivors(folders);
+    for (Path folder : folders) {
+      if (realPath(target).startsWith(folder.toRealPath())) {
+        throw new IOException(
+            "the new folder %s must be outside %s, which stays unchanged"
+                .formatted(target, folder));
+      }
     }
-    FolderListing before = FolderListing.of(survivor);
-    SurvivingFolder folder = new SurvivingFolder(survivor);
-    if (realPath(target).startsWith(survivor.toRealPath())) {
-      throw new IOException(
-          "the new folder %s must be outside %s, which stays unchanged"
-              .formatted(target, survivor));
+    if (survivors.identity().isEmpty() && founder.cluster().isEmpty()) {
+      throw new IOException(survivors + " has lost its identity: give the id of the new cluster");
     }
-    checkUsable(survivor, folder, founder);
-    if (!folder.damage().isEmpty() && !acceptsDamage) {
+    List<String> damage = survivors.unrepairedDamage();
+    if (!damage.isEmpty() && !acceptsDamage) {
       throw new ConsentException(
-          "%s is damaged:\n%s\n%s"
-              .formatted(
-                  survivor,
-                  String.join("\n", folder.damage()),
-                  String.join("\n", folder.consequences())));
+          String.join("\n", damage) + "\n" + String.join("\n", survivors.consequences()));
     }
-    BackupSource source =
-        sink -> {
-          byte[] digest = folder.readInto(sink);
-          if (!before.equals(FolderListing.of(survivor))) {
-            throw new IOException(survivor + " has changed while it was read: stop its node first");
-          }
-          return digest;
-        };
-    return write(source, founder, target, folder.consequences());
-  }
-
-  private static void checkUsable(Path path, SurvivingFolder folder, FolderWriter.Founder founder)
-      throws IOException {
-    String problem;
-    if (folder.isIncomplete()) {
-      problem = "its restore was interrupted";
-    } else if (!folder.hasState()) {
-      problem =
-          "its snapshot is damaged, and its log no longer has all entries to rebuild the state";
-    } else if (folder.last().index() == 0) {
-      problem = "it has no intact entries";
-    } else if (folder.identity().isEmpty() && founder.cluster().isEmpty()) {
-      throw new IOException(path + " has lost its identity: give the id of the new cluster");
-    } else {
-      return;
-    }
-    List<String> lines = new ArrayList<>(folder.scan().damage());
-    lines.addFirst(
-        "no cluster can be made from %s, because %s. Use another node's folder, or a backup"
-            .formatted(path, problem));
-    throw new IOException(String.join("\n", lines));
+    return write(survivors, founder, target, survivors.consequences());
   }
 
   private static Inspection write(
@@ -112,10 +89,14 @@ public final class NewCluster {
       throw new IOException("another process has written to " + target + " in the meantime");
     }
     try {
+      List<String> notes = new ArrayList<>(consequences);
       try (storage) {
-        new FolderWriter(storage, founder, new SecureRandom()).write(source);
+        notes.add(
+            describeIndexes(
+                new FolderWriter(storage, founder, Instant.now(), new SecureRandom())
+                    .write(source)));
       }
-      return verify(target, founder, consequences);
+      return verify(target, founder, notes);
     } catch (Throwable e) {
       try {
         delete(target, existed);
@@ -124,6 +105,13 @@ public final class NewCluster {
       }
       throw e;
     }
+  }
+
+  private static String describeIndexes(DiskIdentity identity) {
+    return identity.jumpFrom() == 0
+        ? "New commands get the indexes of lost commands again, so fencing tokens can go back."
+        : "When the cluster starts, its indexes jump ahead to about %s, so that fencing tokens do not go back."
+            .formatted(IndexJump.target(identity));
   }
 
   private static Inspection verify(

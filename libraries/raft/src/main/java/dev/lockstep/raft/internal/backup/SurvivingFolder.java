@@ -2,23 +2,17 @@ package dev.lockstep.raft.internal.backup;
 
 import dev.lockstep.parts.internal.LogWriters;
 import dev.lockstep.raft.internal.io.LogPosition;
-import dev.lockstep.raft.internal.io.RaftStorage;
 import dev.lockstep.raft.internal.peer.DiskIdentity;
 import dev.lockstep.raft.internal.storage.FolderScan;
-import dev.lockstep.raft.internal.wire.BackupPart;
-import dev.lockstep.raft.internal.wire.BackupSink;
 import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.ClusterMember;
 import dev.lockstep.raft.internal.wire.EntryPayload;
 import dev.lockstep.raft.internal.wire.MalformedDataException;
 import dev.lockstep.raft.internal.wire.WireDecoder;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,42 +21,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The folder of a node, which may be damaged, as a source of data for a new cluster. The source has
- * the longest intact log that the folder offers. The folder is neither changed nor locked.
+ * The folder of a node, which may be damaged, with the longest intact log that it offers to a new
+ * cluster. The folder is neither changed nor locked.
  */
-final class SurvivingFolder implements BackupSource {
+final class SurvivingFolder {
 
   private static final Pattern NODE_FILE =
       Pattern.compile("manifest|identity|watermark|\\d{18}\\.(log|snapshot)");
-  private static final int CHUNK_BYTES = 256 << 10;
 
   private final Path path;
   private final FolderScan scan;
+  private final List<FolderScan> scans = new ArrayList<>();
   private final Optional<DiskIdentity> identity;
-  private final FolderScan best;
-  private final long committedIndex;
-  private EntryPayload.@Nullable Members members;
+  private final MergedLog log;
+  private final EntryPayload.@Nullable Members members;
 
   /** Reads the folder. */
   SurvivingFolder(Path path) throws IOException {
     this.path = path;
     checkIsNodeFolder();
     scan = FolderScan.of(path);
-    List<FolderScan> readings = readings(scan);
+    scans.add(scan);
     if (scan.unfinishedRepair().isPresent()) {
-      for (FolderScan earlier : scan.setAside()) {
-        readings.addAll(readings(earlier));
-      }
+      scans.addAll(scan.setAside());
     }
-    committedIndex = readings.stream().mapToLong(each -> each.snapshot().index()).max().orElse(0);
-    best =
-        readings.stream()
-            .filter(each -> each.intactEnd().index() >= committedIndex)
-            .max(Comparator.comparing(FolderScan::intactEnd))
-            .orElse(scan);
+    log = new MergedLog(scans);
     try {
       identity = scan.identity().map(bytes -> WireDecoder.decode(bytes, DiskIdentity::read));
-      findMembers();
+      members = log.membersAt(hasState() ? log.last() : log.knownEnd()).orElse(null);
     } catch (MalformedDataException e) {
       throw new IOException(path + " needs a newer lockstep-raft: " + e.getMessage(), e);
     }
@@ -84,39 +70,6 @@ final class SurvivingFolder implements BackupSource {
     }
   }
 
-  /** Returns the ways in which a state may be obtained from a set of files. */
-  private static List<FolderScan> readings(FolderScan files) throws IOException {
-    List<FolderScan> readings = new ArrayList<>(List.of(files));
-    if (!files.isSnapshotIntact()) {
-      readings.add(files.withoutSnapshot());
-    }
-    if (!files.damage().isEmpty()) {
-      files.withUnrecordedSnapshot().ifPresent(readings::add);
-    }
-    return readings;
-  }
-
-  private void findMembers() throws IOException {
-    FolderScan source = hasState() ? best : scan;
-    long lastIndex = hasState() ? last().index() : Long.MAX_VALUE;
-    source.replay(
-        new LogVisitor() {
-          @Override
-          public void snapshot(long index, long term, byte[] metadata) {
-            members = metadata.length == 0 ? null : EntryPayload.decodeMembers(metadata);
-          }
-
-          @Override
-          public void entry(long index, long term, byte[] payload) {
-            if (index <= lastIndex
-                && !EntryPayload.isRequests(payload)
-                && EntryPayload.decode(payload) instanceof EntryPayload.Members changed) {
-              members = changed;
-            }
-          }
-        });
-  }
-
   /** Returns the id of a process that runs a node in a folder, as far as the system reveals it. */
   static OptionalLong findUser(Path folder) throws IOException {
     Path owner = folder.resolve("owner");
@@ -124,6 +77,28 @@ final class SurvivingFolder implements BackupSource {
     return Files.exists(owner)
         ? LogWriters.find(owner, folder.resolve("owner.lock"))
         : OptionalLong.empty();
+  }
+
+  Path path() {
+    return path;
+  }
+
+  MergedLog log() {
+    return log;
+  }
+
+  /** Returns the scans of the folder, and of the files that unfinished repairs have set aside. */
+  List<FolderScan> scans() {
+    return scans;
+  }
+
+  /** Returns a position that is at least as up to date as the log was, if one is known. */
+  Optional<LogPosition> bound() {
+    return scan.end().map(end -> end.max(scan.unfinishedRepair().orElse(end)));
+  }
+
+  long disputedIndex() {
+    return identity.map(DiskIdentity::disputedIndex).orElse(0L);
   }
 
   FolderScan scan() {
@@ -142,7 +117,7 @@ final class SurvivingFolder implements BackupSource {
   }
 
   LogPosition snapshot() {
-    return hasState() && best.snapshot().index() > 0 ? best.snapshot() : scan.snapshot();
+    return hasState() && log.snapshot().index() > 0 ? log.snapshot() : scan.snapshot();
   }
 
   List<ClusterMember> voters() {
@@ -157,12 +132,12 @@ final class SurvivingFolder implements BackupSource {
 
   /** Returns the last entry that a new cluster would get. */
   LogPosition last() {
-    return hasState() ? best.intactEnd() : LogPosition.START;
+    return hasState() ? log.last() : LogPosition.START;
   }
 
   /** Returns whether the state is intact, or can be rebuilt from the log. */
   boolean hasState() {
-    return best.intactEnd().index() >= committedIndex;
+    return log.last().index() >= log.committedIndex();
   }
 
   /** Returns a warning if the log shows that the node no longer received the cluster's entries. */
@@ -193,85 +168,5 @@ final class SurvivingFolder implements BackupSource {
       damage.add("the restore of this folder was interrupted");
     }
     return damage;
-  }
-
-  /** Describes how a cluster that is made from this folder may differ from the original. */
-  List<String> consequences() {
-    long last = last().index();
-    List<String> lines = new ArrayList<>();
-    removalWarning().ifPresent(lines::add);
-    lines.add(
-        "May be lost: every command that the old cluster confirmed after index " + last + ".");
-    Optional<LogPosition> end = scan.unfinishedRepair().or(scan::end);
-    if (end.isPresent() && end.get().index() > last) {
-      lines.add(
-          "Lost because of damage: the entries %s to %s, which may have been confirmed."
-              .formatted(last + 1, end.get().index()));
-    } else if (end.isEmpty() || end.get().compareTo(last()) > 0) {
-      lines.add(
-          "The damage may hide entries from index %s on, which are lost.".formatted(last + 1));
-    }
-    long committed = Math.max(committedIndex, identity.map(DiskIdentity::disputedIndex).orElse(0L));
-    if (committed < last) {
-      lines.add(
-          ("May newly take effect: the folder does not show which of the entries %s to %s were"
-                  + " committed. All of them are applied, even if their calls timed out. The old"
-                  + " cluster may have confirmed other commands in place of the last ones.")
-              .formatted(committed + 1, last));
-    }
-    return lines;
-  }
-
-  @Override
-  public byte[] readInto(BackupSink sink) throws IOException {
-    MessageDigest digest = BackupFormat.newDigest();
-    BackupSink both =
-        part -> {
-          digest.update(part.encode());
-          sink.accept(part);
-        };
-    LogPosition snapshot = best.snapshot();
-    LogPosition last = last();
-    both.accept(
-        new BackupPart.Start(
-            identity.map(DiskIdentity::cluster).orElse(""),
-            incarnation(),
-            voters(),
-            snapshot.index(),
-            snapshot.term(),
-            last.index(),
-            last.term()));
-    if (snapshot.index() > 0) {
-      try (InputStream in = best.openSnapshot()) {
-        byte[] bytes = in.readNBytes(CHUNK_BYTES);
-        while (bytes.length > 0) {
-          both.accept(new BackupPart.Chunk(bytes));
-          bytes = in.readNBytes(CHUNK_BYTES);
-        }
-      }
-    }
-    best.replay(
-        new LogVisitor() {
-          @Override
-          public void entry(long index, long term, byte[] payload) throws IOException {
-            if (index <= last.index()) {
-              both.accept(new BackupPart.Entries(List.of(new BackupPart.Entry(term, payload))));
-            }
-          }
-        });
-    both.accept(new BackupPart.End());
-    return digest.digest();
-  }
-
-  /** A visitor that ignores everything but the entries. */
-  private abstract static class LogVisitor implements RaftStorage.Visitor {
-    @Override
-    public void identity(byte[] saved) {}
-
-    @Override
-    public void vote(long term, String votedFor) {}
-
-    @Override
-    public void snapshot(long index, long term, byte[] metadata) {}
   }
 }

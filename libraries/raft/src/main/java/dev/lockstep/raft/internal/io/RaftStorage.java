@@ -68,7 +68,7 @@ public interface RaftStorage extends Closeable {
               + reason
               + ". Keep the folder. If a majority of the cluster works, replace this node with one"
               + " that has a new name and an empty folder. Otherwise, make a new cluster from a"
-              + " backup or from the best surviving folder");
+              + " backup or from the surviving folders");
     }
   }
 

@@ -116,8 +116,9 @@ public final class PemFiles {
     // Client or server mode is chosen for each connection, so this context serves both ends.
     SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
     String privateKey;
-try { privateKey = toPkcs8(contents.key(), own.getPublicKey());
- builder.keyManager(stream(contents.certificate()), stream(privateKey));
+    try {
+      privateKey = toPkcs8(contents.key(), own.getPublicKey());
+      builder.keyManager(stream(contents.certificate()), stream(privateKey));
     } catch (IllegalArgumentException e) {
       throw malformed(certificate + " or " + key, e);
     }

@@ -1,9 +1,9 @@
 package dev.lockstep.raft.internal.network;
 
-import java.util.Base64;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.PublicKey;
+import java.util.Base64;
 import java.util.stream.Stream;
 
 /** Wraps a private key in PKCS #8 (RFC 5208), which is the format that the JDK reads. */
@@ -28,8 +28,14 @@ final class Pkcs8 {
     byte[] algorithm = new byte[readHeader(in)];
     in.get(algorithm);
     byte[] wrapped =
-        element(SEQUENCE, element(INTEGER, new byte[1]), element(SEQUENCE, algorithm), element(OCTET_STRING, key));
-    return "-----BEGIN PRIVATE KEY-----\n" + Base64.getMimeEncoder().encodeToString(wrapped) + "\n-----END PRIVATE KEY-----\n";
+        element(
+            SEQUENCE,
+            element(INTEGER, new byte[1]),
+            element(SEQUENCE, algorithm),
+            element(OCTET_STRING, key));
+    return "-----BEGIN PRIVATE KEY-----\n"
+        + Base64.getMimeEncoder().encodeToString(wrapped)
+        + "\n-----END PRIVATE KEY-----\n";
   }
 
   /** Skips the tag and the length of a DER element, and returns the length. */
@@ -53,7 +59,8 @@ final class Pkcs8 {
     if (length >= LONG_FORM) {
       out.write(LONG_FORM + count);
     }
-    out.write(ByteBuffer.allocate(Integer.BYTES).putInt(length).array(), Integer.BYTES - count, count);
+    out.write(
+        ByteBuffer.allocate(Integer.BYTES).putInt(length).array(), Integer.BYTES - count, count);
     Stream.of(parts).forEach(out::writeBytes);
     return out.toByteArray();
   }

@@ -32,13 +32,14 @@ final class ClusterChangeHandler {
   private static final class PendingChange {
     final PendingRequest request;
     final ClusterChange change;
-final long arrivalNanos;
+    final long arrivalNanos;
     long ticks;
     boolean begun;
     @Nullable AddressSurvey survey;
     long nextSurveyTicks;
 
-    PendingChange(PendingRequest request, long arrivalNanos) { this.arrivalNanos = arrivalNanos;
+    PendingChange(PendingRequest request, long arrivalNanos) {
+      this.arrivalNanos = arrivalNanos;
       this.request = request;
       this.change = WireDecoder.decode(request.request().items().getFirst(), ClusterChange::read);
     }
@@ -47,14 +48,15 @@ final long arrivalNanos;
   private final NodeContext context;
   private final Replica replica;
   private final Readiness readiness;
-private final MemberMonitor monitor;
+  private final MemberMonitor monitor;
   private final List<PendingChange> pendingChanges = new ArrayList<>();
   private int transferTicksLeft;
   private int ticksUntilHandOver;
   private int handOvers;
   private boolean hasSentTimeoutNow;
 
-  ClusterChangeHandler(NodeContext context, Readiness readiness, MemberMonitor monitor) { this.monitor = monitor;
+  ClusterChangeHandler(NodeContext context, Readiness readiness, MemberMonitor monitor) {
+    this.monitor = monitor;
     this.readiness = readiness;
     this.context = context;
     this.replica = context.replica();

@@ -137,7 +137,7 @@ final class EntryApplier {
           prepareForDamage(preview);
           SnapshotInputStream in = new SnapshotInputStream(file, tasks);
           try {
-            machine.restore(index, () -> restoreState(in));
+            machine.restore(index, in, in::finish);
           } catch (IOException | RuntimeException e) {
             in.rethrowFailure();
             throw e;
@@ -179,11 +179,6 @@ final class EntryApplier {
     } catch (IOException | RuntimeException e) {
       LOG.debug("the snapshot of the empty state could not be written", e);
     }
-  }
-
-  private void restoreState(SnapshotInputStream in) throws IOException {
-    state.restore(in);
-    in.finish();
   }
 
   private void dispatch(List<byte[]> payloads) {

@@ -40,7 +40,11 @@ final class LeaderRole {
   private long ticks;
 
   LeaderRole(
-      NodeContext context, EntryApplier applier, Readiness readiness, MemberMonitor monitor, Supplier<NodeReport> status) {
+      NodeContext context,
+      EntryApplier applier,
+      Readiness readiness,
+      MemberMonitor monitor,
+      Supplier<NodeReport> status) {
     this.context = context;
     this.replica = context.replica();
     this.applier = applier;

@@ -148,8 +148,7 @@ final class MemberMonitor {
           name, address, "", isVoter, false, false, false, lag(match), OptionalLong.empty());
     }
     long silentNanos = context.tasks().nanos() - contact.nanos;
-    boolean isReachable =
-        isReachable(name);
+    boolean isReachable = isReachable(name);
     return new MemberReport(
         name,
         address,

@@ -61,7 +61,7 @@ public final class NodeEngine implements ConnectionListener {
   private final InternalStateMachine application;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile TaskRunner tasks;
-  private RecoveredState recovery;
+  private volatile RecoveredState recovery;
   private AdmissionControl admission;
   private PeerConnections peers;
   private ClientRegistry clients;
@@ -121,6 +121,7 @@ public final class NodeEngine implements ConnectionListener {
               environment.storage(),
               tasks,
               environment.random(),
+              () -> recovery = recover(),
               this::identityChanged);
     } catch (MalformedDataException e) {
       throw needsNewerRelease(e);

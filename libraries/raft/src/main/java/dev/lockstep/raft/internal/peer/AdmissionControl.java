@@ -43,6 +43,7 @@ public final class AdmissionControl {
 
   private final RaftStorage storage;
   private final TaskRunner tasks;
+  private final TaskRunner.Action jump;
   private final Runnable changed;
   private final Set<NodeId> agreeingFounders = new TreeSet<>();
   private final Set<NodeId> objectors = new TreeSet<>();
@@ -53,6 +54,7 @@ public final class AdmissionControl {
   /**
    * Checks the identity that was found on the disk, or creates one. This constructor blocks.
    *
+   * @param jump makes the {@link IndexJump} on the disk's thread, before a founder participates
    * @param changed runs when a new identity has been saved, which the node must tell its peers
    * @throws IOException if this node must not use the disk
    */
@@ -62,10 +64,12 @@ public final class AdmissionControl {
       RaftStorage storage,
       TaskRunner tasks,
       RandomGenerator random,
+      TaskRunner.Action jump,
       Runnable changed)
       throws IOException {
     this.storage = storage;
     this.tasks = tasks;
+    this.jump = jump;
     this.changed = changed;
     DiskIdentity identity =
         found
@@ -212,7 +216,7 @@ public final class AdmissionControl {
     if (hasOtherOrigin(other)) {
       return Optional.of(
           "it belongs to another cluster. The founders of a restored cluster must all be restored"
-              + " from the same backup or folder, with the same members");
+              + " from the same backup or folder, with the same members and options");
     }
     if (knowsAnotherDisk(other)) {
       String problem = other.from() + " knows " + latest.name() + " with another directory";
@@ -336,7 +340,12 @@ public final class AdmissionControl {
       latest = identity;
       tasks.run(
           NodeWorker.DISK,
-          () -> write(identity),
+          () -> {
+            write(identity);
+            if (identity.admitted() && identity.jumpFrom() > 0) {
+              jump.run();
+            }
+          },
           () -> {
             saved = identity;
             changed.run();

@@ -21,6 +21,8 @@ import java.util.random.RandomGenerator;
  *     log, or 0 if no leader has done so
  * @param origin for a restored cluster, a fingerprint of the data and the members with which it
  *     began; otherwise {@link #NOT_RESTORED}
+ * @param jumpFrom for a founder of a restored cluster, the index after which the log {@linkplain
+ *     IndexJump jumps ahead}; 0 if it does not
  */
 public record DiskIdentity(
     String cluster,
@@ -30,7 +32,8 @@ public record DiskIdentity(
     boolean admitted,
     boolean outdated,
     long disputedIndex,
-    String origin) {
+    String origin,
+    long jumpFrom) {
 
   /** The origin of a cluster that began with an empty state. */
   public static final String NOT_RESTORED = "";
@@ -43,16 +46,24 @@ public record DiskIdentity(
   /** The version with an origin. A release that would ignore the origin rejects this version. */
   private static final int RESTORED_VERSION = 2;
 
+  /** The version with a jump, which a release that would not make the jump rejects. */
+  private static final int JUMP_VERSION = 3;
+
   static DiskIdentity fresh(NodeSettings settings, RandomGenerator random) {
     long disk = random.nextLong(1, Long.MAX_VALUE);
     return new DiskIdentity(
-        settings.cluster(), settings.name(), disk, List.of(), false, false, 0, NOT_RESTORED);
+        settings.cluster(), settings.name(), disk, List.of(), false, false, 0, NOT_RESTORED, 0);
   }
 
   /** Returns the identity of a founder of a restored cluster that has not met the others yet. */
   public static DiskIdentity restored(
-      String cluster, NodeId name, long disk, List<ClusterMember> founders, String origin) {
-    return new DiskIdentity(cluster, name, disk, founders, false, false, 0, origin);
+      String cluster,
+      NodeId name,
+      long disk,
+      List<ClusterMember> founders,
+      String origin,
+      long jumpFrom) {
+    return new DiskIdentity(cluster, name, disk, founders, false, false, 0, origin, jumpFrom);
   }
 
   /** Returns whether the cluster began with the data of another one. */
@@ -62,26 +73,37 @@ public record DiskIdentity(
 
   DiskIdentity withOrigin(String other) {
     return new DiskIdentity(
-        cluster, name, disk, founders, admitted, outdated, disputedIndex, other);
+        cluster, name, disk, founders, admitted, outdated, disputedIndex, other, jumpFrom);
   }
 
   DiskIdentity withFounders(List<ClusterMember> newFounders, boolean isAdmitted) {
     return new DiskIdentity(
-        cluster, name, disk, List.copyOf(newFounders), isAdmitted, outdated, disputedIndex, origin);
+        cluster,
+        name,
+        disk,
+        List.copyOf(newFounders),
+        isAdmitted,
+        outdated,
+        disputedIndex,
+        origin,
+        jumpFrom);
   }
 
   DiskIdentity asOutdated() {
-    return new DiskIdentity(cluster, name, disk, founders, admitted, true, disputedIndex, origin);
+    return new DiskIdentity(
+        cluster, name, disk, founders, admitted, true, disputedIndex, origin, jumpFrom);
   }
 
   DiskIdentity asDisputed(long index) {
-    return new DiskIdentity(cluster, name, disk, founders, admitted, outdated, index, origin);
+    return new DiskIdentity(
+        cluster, name, disk, founders, admitted, outdated, index, origin, jumpFrom);
   }
 
   /** Encodes this identity as bytes. */
   public byte[] encode() {
     WireEncoder out = new WireEncoder();
-    out.tag(isRestored() ? RESTORED_VERSION : VERSION)
+    int version = isRestored() ? RESTORED_VERSION : VERSION;
+    out.tag(jumpFrom > 0 ? JUMP_VERSION : version)
         .text(cluster)
         .text(name.name())
         .number(disk)
@@ -89,13 +111,16 @@ public record DiskIdentity(
         .flag(admitted)
         .flag(outdated)
         .number(disputedIndex);
-    return (isRestored() ? out.text(origin) : out).toBytes();
+    if (isRestored()) {
+      out.text(origin);
+    }
+    return (jumpFrom > 0 ? out.number(jumpFrom) : out).toBytes();
   }
 
   /** Decodes an identity. */
   public static DiskIdentity read(WireDecoder in) {
     int version = in.tag();
-    if (version != VERSION && version != RESTORED_VERSION) {
+    if (version < VERSION || version > JUMP_VERSION) {
       throw new MalformedDataException("the identity has version " + version);
     }
     return new DiskIdentity(
@@ -106,6 +131,7 @@ public record DiskIdentity(
         in.flag(),
         in.flag(),
         in.number(),
-        version == RESTORED_VERSION ? in.text() : NOT_RESTORED);
+        version >= RESTORED_VERSION ? in.text() : NOT_RESTORED,
+        version == JUMP_VERSION ? in.number() : 0);
   }
 }

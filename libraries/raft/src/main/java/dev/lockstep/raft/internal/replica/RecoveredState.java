@@ -56,6 +56,11 @@ public final class RecoveredState implements RaftStorage.Visitor {
     bound = new LogBound(position.index(), position.term());
   }
 
+  /** Returns the recovered log, whose entries have no payloads. */
+  public Log log() {
+    return log;
+  }
+
   LogBound bound() {
     return bound;
   }

@@ -1,6 +1,7 @@
 package dev.lockstep.raft.internal.storage;
 
 import dev.lockstep.raft.internal.io.DamagedDataException;
+import java.io.IOException;
 
 /** Signals that a node's folder is corrupt: it is in a state that no crash can explain. */
 final class CorruptStorageException extends DamagedDataException {
@@ -13,6 +14,12 @@ final class CorruptStorageException extends DamagedDataException {
 
   static CorruptStorageException at(FolderReader folder, String name, long offset) {
     return new CorruptStorageException(folder, name, "is damaged or cut short at offset " + offset);
+  }
+
+  static CorruptStorageException unreadable(
+      FolderReader folder, String name, long offset, IOException cause) {
+    return new CorruptStorageException(
+        folder, name, "cannot be read at offset %s (%s)".formatted(offset, cause.getMessage()));
   }
 
   static CorruptStorageException missing(FolderReader folder, String name) {

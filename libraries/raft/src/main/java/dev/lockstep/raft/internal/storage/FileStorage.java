@@ -92,7 +92,8 @@ public final class FileStorage implements RaftStorage {
 
   private static boolean isEmpty(StorageFolder folder) throws IOException {
     return Collections.disjoint(
-            folder.list(), List.of(Manifest.NAME, Watermark.NAME, IdentityCopy.NAME))
+            folder.list(),
+            List.of(Manifest.NAME, Watermark.NAME, Watermark.COPY, IdentityCopy.NAME))
         && NumberedFile.SEGMENT.numbers(folder).isEmpty()
         && NumberedFile.SNAPSHOT.numbers(folder).isEmpty()
         && SetAsideFiles.names(folder).isEmpty();

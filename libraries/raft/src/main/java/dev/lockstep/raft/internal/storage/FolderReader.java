@@ -16,7 +16,10 @@ public interface FolderReader {
   /** Returns the size of a file in bytes. */
   long size(String name) throws IOException;
 
-  /** Opens a file for reading, at an offset that must be within the file. */
+  /**
+   * Opens a file for reading, at an offset that must be within the file. The stream reports a read
+   * error, such as that of a bad sector, as a {@link CorruptStorageException}.
+   */
   InputStream read(String name, long offset) throws IOException;
 
   /**

@@ -12,16 +12,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The result of reading a node's folder that may be damaged: what is intact, what is damaged, and
  * what is known about the lost data. A scan neither changes nor locks the folder.
  */
 public final class FolderScan {
-
-  /** The snapshot index that stands for the latest snapshot that the log records. */
-  private static final long AS_RECORDED = -1;
 
   final SalvagedLog log = new SalvagedLog();
   private final FolderReader folder;
@@ -34,15 +33,15 @@ public final class FolderScan {
   private final boolean isSnapshotIntact;
   private final long lastSegmentBytes;
 
-  private FolderScan(FolderReader folder, long snapshotIndex) throws IOException {
+  private FolderScan(FolderReader folder, OptionalLong knownSalt) throws IOException {
     this.folder = folder;
-    log.ignoresSnapshots = snapshotIndex == 0;
     Optional<IdentityCopy> anyCopy = IdentityCopy.read(folder);
     Optional<Manifest> found = readManifest();
     long salt =
         found.isPresent()
             ? found.get().salt()
-            : Manifest.saltOfSegments(folder).orElse(anyCopy.map(IdentityCopy::salt).orElse(0L));
+            : knownSalt.orElse(
+                Manifest.saltOfSegments(folder).orElse(anyCopy.map(IdentityCopy::salt).orElse(0L)));
     copy = anyCopy.filter(each -> each.salt() == salt);
     watermark = Watermark.read(folder, salt);
     hasManifest = found.isPresent() && !found.get().isOutdated(folder, watermark);
@@ -55,16 +54,20 @@ public final class FolderScan {
       // Nothing shows that the first segment that is present was the first one.
       log.skipUnknown();
     }
-    lastSegmentBytes = readSegments();
-    if (snapshotIndex > 0) {
-      log.assumeSnapshot(snapshotIndex);
-    }
-    isSnapshotIntact = checkSnapshot();
+    Optional<CorruptStorageException> lostWatermark = watermark.findLoss(folder, manifest);
+    lastSegmentBytes = readSegments(lostWatermark.isPresent());
+    Optional<CorruptStorageException> snapshotDamage = findSnapshotDamage(snapshot().index());
+    snapshotDamage.ifPresent(this::report);
+    isSnapshotIntact = snapshotDamage.isEmpty();
     if (damage.size() == ofManifest && !log.entries.isEmpty()) {
       long missing = log.certainIndex(new LogPosition(0, Long.MAX_VALUE)) + 1;
       if (missing <= log.entries.lastKey()) {
         report(new CorruptStorageException(folder, "", "lacks the entry " + missing));
       }
+    }
+    if (lostWatermark.isPresent() && !(folder instanceof SetAsideFiles)) {
+      report(lostWatermark.get());
+      log.skipUnknown();
     }
     hasIntactFiles = damage.size() == ofManifest;
     if (!hasManifest && watermark.equals(Watermark.UNKNOWN) && !(folder instanceof SetAsideFiles)) {
@@ -76,7 +79,7 @@ public final class FolderScan {
   /**
    * Scans a folder of the local file system.
    *
-   * @throws IOException if a file cannot be read, or has a newer format
+   * @throws IOException if a file cannot be opened, or has a newer format
    */
   public static FolderScan of(Path directory) throws IOException {
     return of(new LocalFolderReader(directory));
@@ -84,32 +87,12 @@ public final class FolderScan {
 
   /** Scans a folder. */
   public static FolderScan of(FolderReader folder) throws IOException {
-    return new FolderScan(folder, AS_RECORDED);
-  }
-
-  /**
-   * Scans the folder again as if no snapshot had been taken. The result has an intact prefix only
-   * if the segments still hold the log from its first entry on.
-   */
-  public FolderScan withoutSnapshot() throws IOException {
-    return new FolderScan(folder, 0);
-  }
-
-  /**
-   * Scans the folder again with a later snapshot, whose record in the log may have been lost. The
-   * result is empty if there is no such file, or if it is damaged. The snapshot has no metadata,
-   * and its term is an estimate, so the result is only of use for a new cluster.
-   */
-  public Optional<FolderScan> withUnrecordedSnapshot() throws IOException {
-    long index = NumberedFile.SNAPSHOT.numbers(folder).stream().max(Long::compare).orElse(0L);
-    return index > snapshot().index()
-        ? Optional.of(new FolderScan(folder, index)).filter(FolderScan::isSnapshotIntact)
-        : Optional.empty();
+    return new FolderScan(folder, OptionalLong.empty());
   }
 
   /** Returns one sentence for each damaged place, which names the file. */
   public List<String> damage() {
-    return List.copyOf(damage);
+    return damage.stream().distinct().toList();
   }
 
   /** Returns the latest readable identity. */
@@ -143,21 +126,46 @@ public final class FolderScan {
     return log.start();
   }
 
-  /** Returns false if the file of the snapshot is damaged or missing. */
-  public boolean isSnapshotIntact() {
-    return isSnapshotIntact;
+  /** Returns the indexes of all snapshot files, even of those that the log does not record. */
+  public List<Long> snapshotFiles() throws IOException {
+    return NumberedFile.SNAPSHOT.numbers(folder);
   }
 
-  /** Opens the snapshot. */
-  public InputStream openSnapshot() throws IOException {
-    return SnapshotStore.open(folder, manifest.salt(), snapshot().index());
+  /** Returns false if the snapshot file with this index is damaged or missing. */
+  public boolean isSnapshotIntact(long index) throws IOException {
+    return index == snapshot().index() ? isSnapshotIntact : findSnapshotDamage(index).isEmpty();
+  }
+
+  /** Opens a snapshot file. */
+  public InputStream openSnapshot(long index) throws IOException {
+    return SnapshotStore.open(folder, manifest.salt(), index);
+  }
+
+  /** Returns the metadata of each snapshot that an intact record mentions. */
+  public Map<LogPosition, byte[]> snapshotRecords() {
+    return Collections.unmodifiableMap(log.allSnapshots);
+  }
+
+  /** Returns all intact records of entries, in the order of the files. */
+  public List<SalvagedEntry> entries() {
+    return Collections.unmodifiableList(log.allEntries);
+  }
+
+  /** Reads the payload of one of the {@link #entries}. */
+  public byte[] payload(SalvagedEntry entry) throws IOException {
+    return LogSegment.read(folder, manifest.salt(), entry.location()).data();
+  }
+
+  /** Returns the end of the log according to its intact records. */
+  public LogPosition readableEnd() {
+    return log.end();
   }
 
   /**
    * Returns the end of the longest prefix of the log that is certainly intact. The prefix is empty
    * if the snapshot is damaged.
    */
-  public LogPosition intactEnd() {
+  LogPosition intactEnd() {
     if (!isSnapshotIntact) {
       return LogPosition.START;
     }
@@ -184,7 +192,7 @@ public final class FolderScan {
    * all readable entries after it to a visitor. Beyond {@link #intactEnd}, entries may be missing,
    * and may be ones that the node had overwritten.
    */
-  public void replay(RaftStorage.Visitor visitor) throws IOException {
+  void replay(RaftStorage.Visitor visitor) throws IOException {
     Optional<byte[]> identity = identity();
     if (identity.isPresent()) {
       visitor.identity(identity.get());
@@ -202,7 +210,7 @@ public final class FolderScan {
   public List<FolderScan> setAside() throws IOException {
     List<FolderScan> scans = new ArrayList<>();
     for (SetAsideFiles files : SetAsideFiles.in(folder)) {
-      scans.add(of(files));
+      scans.add(new FolderScan(files, OptionalLong.of(manifest.salt())));
     }
     return scans;
   }
@@ -286,19 +294,19 @@ public final class FolderScan {
   }
 
   /** Reads all segments, and returns the size of the last one. */
-  private long readSegments() throws IOException {
+  private long readSegments(boolean lacksWatermark) throws IOException {
     List<Long> present = SEGMENT.numbers(folder);
     long size = 0;
     for (long number = manifest.first(); number <= manifest.last(); number++) {
       if (present.contains(number)) {
         long synced =
             Math.max(manifest.size(number), number == watermark.segment() ? watermark.offset() : 0);
-        long required =
-            folder instanceof SetAsideFiles ? 0 : Watermark.requiredBytes(folder, number);
+        size = folder.size(SEGMENT.name(number));
+        // Without a watermark, an incomplete group may have been synced.
+        long required = lacksWatermark ? size - SegmentSalvage.MARK_BYTES : 0;
         new SegmentSalvage(folder, manifest.salt(), number)
             .replay(Math.max(synced, required), log)
             .forEach(this::report);
-        size = folder.size(SEGMENT.name(number));
       } else {
         report(CorruptStorageException.missing(folder, SEGMENT.name(number)));
         log.skipUnknown();
@@ -308,13 +316,12 @@ public final class FolderScan {
     return size;
   }
 
-  private boolean checkSnapshot() throws IOException {
+  private Optional<CorruptStorageException> findSnapshotDamage(long index) throws IOException {
     try {
-      SnapshotStore.verify(folder, manifest.salt(), snapshot().index());
-      return true;
+      SnapshotStore.verify(folder, manifest.salt(), index);
+      return Optional.empty();
     } catch (CorruptStorageException e) {
-      report(e);
-      return false;
+      return Optional.of(e);
     }
   }
 

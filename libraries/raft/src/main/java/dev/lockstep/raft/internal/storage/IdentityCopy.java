@@ -49,6 +49,11 @@ record IdentityCopy(long salt, long term, LogPosition lost, ByteBuffer identity)
     }
   }
 
+  /** Returns whether the node has saved nothing yet, as after a crash during its first start. */
+  boolean isBlank() {
+    return term == 0 && !identity.hasRemaining();
+  }
+
   byte[] identityBytes() {
     byte[] bytes = new byte[identity.remaining()];
     identity.get(0, bytes);
@@ -57,10 +62,11 @@ record IdentityCopy(long salt, long term, LogPosition lost, ByteBuffer identity)
 
   /** Writes and syncs the copy. */
   void write(StorageFolder folder) throws IOException {
-    boolean isNew = read(folder).isEmpty();
-    write(folder, NAME);
-    if (isNew) {
-      folder.sync();
+    if (read(folder).isPresent()) {
+      write(folder, NAME);
+    } else {
+      // A write in place would fail if the file has a bad sector.
+      replace(folder);
     }
   }
 

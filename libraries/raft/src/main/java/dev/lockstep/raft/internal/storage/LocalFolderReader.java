@@ -1,6 +1,7 @@
 package dev.lockstep.raft.internal.storage;
 
 import dev.lockstep.parts.internal.ForcibleFile;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -44,7 +45,27 @@ class LocalFolderReader implements FolderReader {
 
   @Override
   public InputStream read(String name, long offset) throws IOException {
-    return ForcibleFile.readFrom(path.resolve(name), offset);
+    // A failure to open the file is no damage, because its usual cause is a missing permission.
+    return new FilterInputStream(ForcibleFile.readFrom(path.resolve(name), offset)) {
+      private long position = offset;
+
+      @Override
+      public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+      }
+
+      @Override
+      public int read(byte[] bytes, int from, int length) throws IOException {
+        try {
+          int count = in.read(bytes, from, length);
+          position += Math.max(0, count);
+          return count;
+        } catch (IOException e) {
+          throw CorruptStorageException.unreadable(LocalFolderReader.this, name, position, e);
+        }
+      }
+    };
   }
 
   @Override

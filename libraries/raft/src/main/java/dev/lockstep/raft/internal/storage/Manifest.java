@@ -94,8 +94,14 @@ record Manifest(long salt, long first, List<Long> sizes, LogPosition lost) {
    */
   boolean isOutdated(FolderReader folder, Watermark watermark) throws IOException {
     for (long number : NumberedFile.SEGMENT.numbers(folder)) {
-      if (number > last() && LogSegment.isMarked(folder, salt, number, LogFormat.HEADER_BYTES)) {
-        return true;
+      try {
+        if (number > last() && LogSegment.isMarked(folder, salt, number, LogFormat.HEADER_BYTES)) {
+          return true;
+        }
+      } catch (CorruptStorageException unreadable) {
+        if (watermark.equals(Watermark.UNKNOWN)) {
+          return true;
+        }
       }
     }
     return watermark.segment() > last();

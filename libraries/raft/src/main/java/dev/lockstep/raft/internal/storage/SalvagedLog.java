@@ -1,6 +1,10 @@
 package dev.lockstep.raft.internal.storage;
 
 import dev.lockstep.raft.internal.io.LogPosition;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class SalvagedLog {
 
   /** An entry, with the number of gaps that precede its record. */
-  record Slot(long index, long term, RecordLocation location, int gaps) {}
+  record Slot(long index, long term, RecordLocation location, int gaps, int payloadHash) {
+    LogPosition position() {
+      return new LogPosition(term, index);
+    }
+  }
 
   final NavigableMap<Long, Slot> entries = new TreeMap<>();
   @Nullable ChangeRecord identity;
@@ -21,9 +29,13 @@ final class SalvagedLog {
   @Nullable ChangeRecord vote;
   long highestTerm;
 
-  /** Whether the entries that snapshots have replaced are kept, instead of the snapshot. */
-  boolean ignoresSnapshots;
+  /** All intact records of entries, including those that later changes have replaced. */
+  final List<SalvagedEntry> allEntries = new ArrayList<>();
 
+  /** The metadata in all intact records of snapshots. */
+  final Map<LogPosition, byte[]> allSnapshots = new TreeMap<>();
+
+  private boolean isLastGapOneRecord;
   private int gaps;
   private boolean isTermCertain = true;
   private boolean isEndCertain = true;
@@ -43,7 +55,10 @@ final class SalvagedLog {
       case ENTRY -> {
         isTermCertain |= change.index() == explainingIndex;
         entries.tailMap(change.index()).clear();
-        entries.put(change.index(), new Slot(change.index(), change.term(), location, gaps));
+        Slot slot =
+            new Slot(change.index(), change.term(), location, gaps, Arrays.hashCode(change.data()));
+        remember(slot, end(), gapAfterEnd());
+        entries.put(change.index(), slot);
         isEndCertain = true;
       }
       case CLEAR -> {
@@ -51,29 +66,40 @@ final class SalvagedLog {
         isEndCertain = true;
       }
       case SNAPSHOT -> {
-        if (!ignoresSnapshots) {
-          snapshot = change;
-          entries.headMap(change.index(), true).clear();
+        snapshot = change;
+        allSnapshots.put(change.position(), change.data());
+        entries.headMap(change.index(), true).clear();
+        Slot next = entries.get(change.index() + 1);
+        if (next != null && next.term() > change.term()) {
+          // The record of the entry before it may have been in a segment that is now deleted.
+          remember(next, start(), SalvagedEntry.Gap.NONE);
         }
       }
     }
     explainingIndex = 0;
   }
 
-  /**
-   * Makes the log begin after a snapshot, and takes that snapshot's term from an adjacent entry.
-   */
-  void assumeSnapshot(long index) {
-    Slot adjacent = entries.getOrDefault(index + 1, entries.get(index));
-    long term = adjacent == null ? Math.max(1, start().term()) : adjacent.term();
-    snapshot = ChangeRecord.of(ChangeRecord.Kind.SNAPSHOT, index, term, new byte[0]);
-    entries.headMap(index, true).clear();
+  private void remember(Slot slot, LogPosition previous, SalvagedEntry.Gap gap) {
+    allEntries.add(
+        new SalvagedEntry(slot.position(), previous, gap, slot.payloadHash(), slot.location()));
+  }
+
+  private SalvagedEntry.Gap gapAfterEnd() {
+    // A snapshot is committed, so no gap can have overwritten it.
+    int count = entries.isEmpty() ? 0 : gaps - entries.lastEntry().getValue().gaps();
+    if (count == 0) {
+      return SalvagedEntry.Gap.NONE;
+    }
+    return count == 1 && isLastGapOneRecord
+        ? SalvagedEntry.Gap.ONE_RECORD
+        : SalvagedEntry.Gap.UNKNOWN;
   }
 
   /** Records a gap that hides exactly one record, or else any number of records. */
   void skip(boolean isOneRecord) {
     explainingIndex = isOneRecord && isTermCertain && isEndCertain ? end().index() + 2 : 0;
     gaps++;
+    isLastGapOneRecord = isOneRecord;
     isTermCertain = false;
     isEndCertain = false;
   }
@@ -96,12 +122,8 @@ final class SalvagedLog {
     return snapshot == null ? LogPosition.START : snapshot.position();
   }
 
-  private LogPosition end() {
-    if (entries.isEmpty()) {
-      return start();
-    }
-    Slot last = entries.lastEntry().getValue();
-    return new LogPosition(last.term(), last.index());
+  LogPosition end() {
+    return entries.isEmpty() ? start() : entries.lastEntry().getValue().position();
   }
 
   /**

@@ -11,6 +11,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Reads the intact records of a segment that may be damaged. The checksum of a record covers its
@@ -21,6 +25,7 @@ final class SegmentSalvage {
   static final int MARK_BYTES = PREFIX_BYTES + Long.BYTES;
 
   private static final int MARK = -1;
+  private static final int PAGE_BYTES = 4096;
 
   private final FolderReader folder;
   private final long number;
@@ -29,15 +34,25 @@ final class SegmentSalvage {
   private final byte[] bytes;
   private final ByteBuffer buffer;
 
+  /** The read errors, by the offset of their pages. */
+  private final NavigableMap<Integer, CorruptStorageException> badPages = new TreeMap<>();
+
   SegmentSalvage(FolderReader folder, long salt, long number) throws IOException {
     this.folder = folder;
     this.number = number;
     this.name = NumberedFile.SEGMENT.name(number);
     this.format = RecordFiles.format(salt + number);
-    try (InputStream in = folder.read(name, 0)) {
-      this.bytes = in.readAllBytes();
-    }
+    this.bytes = new byte[Math.toIntExact(folder.size(name))];
     this.buffer = ByteBuffer.wrap(bytes);
+    for (int at = 0; at < bytes.length; at += PAGE_BYTES) {
+      try (InputStream in = folder.read(name, at)) {
+        for (; at < bytes.length; at += PAGE_BYTES) {
+          in.readNBytes(bytes, at, Math.min(PAGE_BYTES, bytes.length - at));
+        }
+      } catch (CorruptStorageException e) {
+        badPages.put(at, e);
+      }
+    }
   }
 
   /**
@@ -48,7 +63,7 @@ final class SegmentSalvage {
   List<CorruptStorageException> replay(long synced, SalvagedLog log) throws IOException {
     List<CorruptStorageException> damage = new ArrayList<>();
     if (!matches(0, format.header())) {
-      damage.add(CorruptStorageException.at(folder, name, 0));
+      damage.add(damageIn(0, HEADER_BYTES));
     }
     List<Runnable> group = new ArrayList<>();
     int at = HEADER_BYTES;
@@ -67,12 +82,14 @@ final class SegmentSalvage {
             groupStart = at;
           }
         }
-      } else if (groupStart < synced || isMarked(from)) {
-        damage.add(CorruptStorageException.at(folder, name, Math.min(from, bytes.length)));
+      } else if (groupStart < synced
+          || readError(from, bytes.length).isPresent()
+          || isMarked(from)) {
         flush(group);
         do {
           at++;
         } while (at < bytes.length && sizeAt(at) == 0);
+        damage.add(damageIn(Math.min(from, bytes.length), at));
         if (at >= bytes.length) {
           log.skipUnknown();
           return damage;
@@ -85,6 +102,16 @@ final class SegmentSalvage {
         return damage;
       }
     }
+  }
+
+  private CorruptStorageException damageIn(int from, int to) {
+    return readError(from, to).orElseGet(() -> CorruptStorageException.at(folder, name, from));
+  }
+
+  private Optional<CorruptStorageException> readError(int from, int to) {
+    return Optional.ofNullable(badPages.higherEntry(from - PAGE_BYTES))
+        .filter(page -> page.getKey() < to)
+        .map(Map.Entry::getValue);
   }
 
   private static void flush(List<Runnable> group) {
@@ -122,6 +149,7 @@ final class SegmentSalvage {
 
   private boolean matches(int at, byte[] expected) {
     return at + expected.length <= bytes.length
+        && readError(at, at + expected.length).isEmpty()
         && Arrays.equals(bytes, at, at + expected.length, expected, 0, expected.length);
   }
 }

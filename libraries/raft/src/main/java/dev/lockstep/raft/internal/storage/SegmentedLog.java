@@ -6,7 +6,9 @@ import static java.util.Objects.requireNonNull;
 import dev.lockstep.raft.internal.io.LogPosition;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,7 @@ final class SegmentedLog implements Closeable {
   private final SyncedState synced;
   private Manifest manifest;
   private @Nullable RecordWriter writer;
-  private StorageFolder.@Nullable Editor watermark;
+  private final Deque<StorageFolder.Editor> watermarks = new ArrayDeque<>();
 
   /** The offset after the last group in the last segment. */
   private long end;
@@ -53,9 +55,10 @@ final class SegmentedLog implements Closeable {
       long syncedBytes =
           Math.max(manifest.size(number), number == known.segment() ? known.offset() : 0);
       extent = segment(number).scan(syncedBytes, visitor);
-      if (extent.end() < Watermark.requiredBytes(folder, number)) {
-        throw CorruptStorageException.at(folder, SEGMENT.name(number), extent.end());
-      }
+    }
+    Optional<CorruptStorageException> loss = known.findLoss(folder, manifest);
+    if (loss.isPresent()) {
+      throw loss.get();
     }
     return extent;
   }
@@ -80,7 +83,6 @@ final class SegmentedLog implements Closeable {
 
   /** Syncs the data that a scan has found, and prepares for appending. */
   void resume(LogSegment.Extent extent) throws IOException {
-    watermark = folder.edit(Watermark.NAME);
     if (manifest.sizes().isEmpty()) {
       roll();
     } else {
@@ -89,9 +91,14 @@ final class SegmentedLog implements Closeable {
       writer = last.writer(extent.end());
       noteSynced();
     }
-    // The watermark must no longer say that the storage is closed when the log grows.
-    watermark.sync();
-    folder.sync();
+    // The watermark must no longer say that the storage is closed when the log grows. The files
+    // are written one after the other, so that a crash cannot tear one while the other is missing.
+    for (String name : Watermark.NAMES) {
+      watermarks.add(Watermark.open(folder, name));
+      writeWatermark(watermarks.getLast(), false);
+      watermarks.getLast().sync();
+      folder.sync();
+    }
   }
 
   long sizeOfLast() {
@@ -120,7 +127,9 @@ final class SegmentedLog implements Closeable {
     manifest.write(folder);
     noteSynced();
     // The watermark shows that this segment exists, in case the manifest is lost.
-    requireNonNull(watermark).sync();
+    for (StorageFolder.Editor file : watermarks) {
+      file.sync();
+    }
   }
 
   /**
@@ -146,12 +155,14 @@ final class SegmentedLog implements Closeable {
 
   /**
    * Saves that the log ends here, so that its end is known even if the last segment is lost. The
-   * file is opened again, because it may have been deleted.
+   * files are opened again, because they may have been deleted.
    */
   void markClosed() throws IOException {
-    try (StorageFolder.Editor file = folder.edit(Watermark.NAME)) {
-      writeWatermark(file, true);
-      file.sync();
+    for (String name : Watermark.NAMES) {
+      try (StorageFolder.Editor file = Watermark.open(folder, name)) {
+        writeWatermark(file, true);
+        file.sync();
+      }
     }
   }
 
@@ -177,7 +188,9 @@ final class SegmentedLog implements Closeable {
     RecordWriter out = requireNonNull(writer);
     end = out.size();
     out.mark();
-    writeWatermark(requireNonNull(watermark), false);
+    for (StorageFolder.Editor file : watermarks) {
+      writeWatermark(file, false);
+    }
   }
 
   private LogSegment segment(long number) {
@@ -187,11 +200,12 @@ final class SegmentedLog implements Closeable {
   @Override
   public void close() throws IOException {
     Closeable first = writer;
-    Closeable second = watermark;
+    Closeable second = watermarks.poll();
+    Closeable third = watermarks.poll();
     try (first;
-        second) {
+        second;
+        third) {
       writer = null;
-      watermark = null;
     }
   }
 }

@@ -8,11 +8,12 @@ import java.util.stream.Stream;
 
 /**
  * The files that one repair has moved to a subfolder, viewed as a folder of their own. The view
- * includes the snapshots of the parent folder, because an intact snapshot is not moved.
+ * includes the snapshots of the parent folder, because an intact snapshot is not moved. It also
+ * includes the segments that an interrupted repair has yet to move.
  */
 record SetAsideFiles(FolderReader parent, String subfolder) implements FolderReader {
 
-  private static final Pattern SUBFOLDER = Pattern.compile("damaged-[0-9]+");
+  private static final Pattern SUBFOLDER = Pattern.compile("damaged-[0-9]{1,18}");
 
   /** Returns the name that a file gets in the repair whose new log begins with this segment. */
   static String name(long firstSegment, String file) {
@@ -41,11 +42,16 @@ record SetAsideFiles(FolderReader parent, String subfolder) implements FolderRea
 
   @Override
   public List<String> list() throws IOException {
-    return Stream.concat(
+    long firstNew = Long.parseLong(subfolder.substring(subfolder.indexOf('-') + 1));
+    return Stream.of(
             parent.list().stream()
                 .filter(name -> subfolderOf(name).equals(subfolder))
                 .map(name -> name.substring(subfolder.length() + 1)),
-            NumberedFile.SNAPSHOT.numbers(parent).stream().map(NumberedFile.SNAPSHOT::name))
+            NumberedFile.SNAPSHOT.numbers(parent).stream().map(NumberedFile.SNAPSHOT::name),
+            NumberedFile.SEGMENT.numbers(parent).stream()
+                .filter(number -> number < firstNew)
+                .map(NumberedFile.SEGMENT::name))
+        .flatMap(names -> names)
         .distinct()
         .sorted()
         .toList();

@@ -2,6 +2,7 @@ package dev.lockstep.raft.internal.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.consensus.raft.Snapshot;
 import dev.lockstep.raft.internal.wire.CallResult;
 import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.ClientOperation;
@@ -94,7 +95,7 @@ final class ReplicatedStateTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     state.snapshot().writeTo(out);
     state = fresh(2);
-    state.restore(new ByteArrayInputStream(out.toByteArray()));
+    state.restore(new ByteArrayInputStream(out.toByteArray()), () -> {});
   }
 
   private ReplicatedState fresh(int sessions) {

@@ -1,19 +1,17 @@
 package dev.lockstep.raft.internal.network;
 
-import java.util.Base64;
-import io.netty.pkitesting.CertificateBuilder;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.netty.pkitesting.X509Bundle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.raft.Tls;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class TlsTest {
@@ -139,11 +139,24 @@ class TlsTest {
 
   @ParameterizedTest
   @CsvSource({"rsa2048, RSA, 26", "ecp256, EC, 28", "ecp384, EC, 25"})
-  void a_key_in_pkcs1_or_sec1_is_read_and_must_match_its_certificate(CertificateBuilder.Algorithm algorithm, String label, int pkcs8HeaderBytes) throws Exception {
-    X509Bundle own = new CertificateBuilder().subject("CN=b").algorithm(algorithm).addSanUriName("lockstep:shop/b").setIsCertificateAuthority(true).buildSelfSigned();
+  void a_key_in_pkcs1_or_sec1_is_read_and_must_match_its_certificate(
+      CertificateBuilder.Algorithm algorithm, String label, int pkcs8HeaderBytes) throws Exception {
+    X509Bundle own =
+        new CertificateBuilder()
+            .subject("CN=b")
+            .algorithm(algorithm)
+            .addSanUriName("lockstep:shop/b")
+            .setIsCertificateAuthority(true)
+            .buildSelfSigned();
     byte[] pkcs8 = own.getKeyPair().getPrivate().getEncoded();
-    String text = Base64.getMimeEncoder().encodeToString(Arrays.copyOfRange(pkcs8, pkcs8HeaderBytes, pkcs8.length));
-    Path key = Files.writeString(folder.resolve("key"), "-----BEGIN %s PRIVATE KEY-----\n%s\n-----END %s PRIVATE KEY-----\n".formatted(label, text, label));
+    String text =
+        Base64.getMimeEncoder()
+            .encodeToString(Arrays.copyOfRange(pkcs8, pkcs8HeaderBytes, pkcs8.length));
+    Path key =
+        Files.writeString(
+            folder.resolve("key"),
+            "-----BEGIN %s PRIVATE KEY-----\n%s\n-----END %s PRIVATE KEY-----\n"
+                .formatted(label, text, label));
     Path certificate = Files.writeString(folder.resolve("own"), own.getCertificatePEM());
     Path other = Files.writeString(folder.resolve("other"), authority.rootPem());
 

@@ -5,6 +5,8 @@ import static dev.lockstep.raft.internal.simulation.SimulationScheduler.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.raft.internal.runtime.NodeLimits;
+import dev.lockstep.raft.internal.storage.FileDamage;
+import dev.lockstep.raft.internal.storage.FolderScan;
 import dev.lockstep.raft.internal.storage.MemoryFolder;
 import dev.lockstep.raft.internal.wire.CallResult;
 import dev.lockstep.raft.internal.wire.ClientFrame;
@@ -191,6 +193,41 @@ final class BackupScenariosTest {
       assertThat(host.machine.count()).as("after %s changes", changes).isIn(0, MANY);
     }
     assertThat(host.failures).isPositive();
+  }
+
+  @Test
+  void a_crash_at_any_point_of_the_first_start_loses_nothing_and_does_not_prevent_the_jump() {
+    load(user, MANY);
+    SimulatedBackup backup = backup(operator);
+    SimulatedHost host = founders.getFirst();
+    for (int changes = 0; changes == host.failures; changes++) {
+      restoreAll(backup);
+      host.disk.failAfter(changes);
+      cluster.await("the start ends", () -> !host.isUp() || host.machine.count() == MANY);
+      host.crash();
+      host.start();
+      cluster.await("all have all commands", cluster::hasConverged);
+      assertThat(host.status().snapshotIndex())
+          .isEqualTo(founders.getLast().status().snapshotIndex())
+          .isGreaterThan(Integer.MAX_VALUE);
+    }
+    assertThat(host.failures).isGreaterThan(20);
+  }
+
+  @Test
+  void a_founder_that_is_damaged_before_the_jump_gets_the_state_from_the_leader()
+      throws IOException {
+    load(user, 5);
+    restoreAll(backup(operator));
+    SimulatedHost host = founders.getFirst();
+    host.close();
+    FileDamage.FLIPPED_BIT.apply(host.disk, "%018d.log".formatted(1), 800);
+    host.start();
+    assertThat(FolderScan.of(host.disk).unfinishedRepair()).isPresent();
+
+    load(cluster.addUser(10 * TIMEOUT), 1);
+
+    assertThat(host.machine.count()).isEqualTo(6);
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.lockstep.raft.internal.simulation;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static dev.lockstep.raft.internal.simulation.SimulationScheduler.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,8 @@ import dev.lockstep.raft.internal.wire.ClusterChange;
 import dev.lockstep.raft.internal.wire.MemberReport;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what the status of a node says about the members. */
 final class MemberStatusTest {
@@ -84,10 +84,12 @@ final class MemberStatusTest {
 
     for (SimulatedHost host : cluster.hosts) {
       if (!host.equals(silent)) {
-        assertThat(user.change(ClusterChange.Kind.REMOVE, host.name).reason()).contains("remove the failed members first");
+        assertThat(user.change(ClusterChange.Kind.REMOVE, host.name).reason())
+            .contains("remove the failed members first");
       }
     }
-    assertThat(user.change(ClusterChange.Kind.REMOVE, silent.name).outcome()).isEqualTo(CallResult.Outcome.DONE);
+    assertThat(user.change(ClusterChange.Kind.REMOVE, silent.name).outcome())
+        .isEqualTo(CallResult.Outcome.DONE);
   }
 
   private SimulatedHost follower() {

@@ -13,6 +13,7 @@ import dev.lockstep.raft.internal.wire.MemberReport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -128,6 +129,40 @@ final class RepairScenariosTest {
     assertHealthy();
   }
 
+  @ParameterizedTest
+  @EnumSource
+  @Tag("ci")
+  void no_two_damaged_files_of_a_node_cost_a_command_while_another_node_lags(FileDamage damage)
+      throws IOException {
+    List<String> files =
+        List.of(".log", ".snapshot", "manifest", "watermark", "watermark.copy", "identity");
+    for (String one : files) {
+      for (String other : files.subList(files.indexOf(one) + 1, files.size())) {
+        new RepairScenariosTest().damageWhileThirdLags(one, other, damage);
+      }
+    }
+  }
+
+  private void damageWhileThirdLags(String one, String other, FileDamage damage)
+      throws IOException {
+    load(40);
+    third.crash();
+    load(5);
+    leader.crash();
+    follower.close();
+    damage(follower, one, damage);
+    damage.apply(follower.disk, lastFile(follower, other), 0);
+    follower.mayBeDamaged = true;
+    follower.start();
+    third.start();
+    scheduler.run(6 * TIMEOUT);
+
+    leader.start();
+    load(1);
+    cluster.await("all have all", cluster::hasConverged);
+    assertThat(third.machine.count()).as("%s and %s", one, other).isEqualTo(47);
+  }
+
   @Test
   void a_running_node_gets_entries_that_it_has_not_applied_from_the_others() throws IOException {
     follower.holdStateMachine();
@@ -169,8 +204,12 @@ final class RepairScenariosTest {
   /** Damages the middle of the last file whose name has this suffix. */
   private static void damage(SimulatedHost host, String suffix, FileDamage damage)
       throws IOException {
-    String name = host.disk.list().stream().filter(n -> n.endsWith(suffix)).toList().getLast();
+    String name = lastFile(host, suffix);
     damage.apply(host.disk, name, (int) host.disk.size(name) / 2);
+  }
+
+  private static String lastFile(SimulatedHost host, String suffix) {
+    return host.disk.list().stream().filter(name -> name.endsWith(suffix)).toList().getLast();
   }
 
   private void load(int commands) {

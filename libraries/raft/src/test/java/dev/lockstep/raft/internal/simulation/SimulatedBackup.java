@@ -18,6 +18,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +110,8 @@ final class SimulatedBackup implements BackupTarget {
     try (FileStorage storage = FileStorage.open(disk, 4_000)) {
       new FolderWriter(
               storage,
-              new FolderWriter.Founder(Optional.empty(), members, new NodeId(host.name)),
+              new FolderWriter.Founder(Optional.empty(), members, new NodeId(host.name), false),
+              Instant.parse("2030-01-01T00:00:00Z").plusSeconds(founders.indexOf(host)),
               cluster.scheduler.random)
           .write(source());
     }

@@ -74,7 +74,7 @@ class DamageTest {
   @Test
   void without_the_watermark_the_mark_shows_damage_in_the_last_group() throws IOException {
     String last = NumberedFile.SEGMENT.name(NumberedFile.SEGMENT.numbers(sound).getLast());
-    sound.delete(Watermark.NAME);
+    Watermark.NAMES.forEach(sound::remove);
     sound.put(last, flipped(sound.bytes(last), (int) sound.size(last) - MARK_BYTES - 1));
 
     assertThatThrownBy(() -> recovered(sound)).hasMessageContaining(last + " is damaged");
@@ -109,7 +109,7 @@ class DamageTest {
   }
 
   private static boolean isRedundant(String name) {
-    return name.equals(Watermark.NAME) || name.equals(IdentityCopy.NAME);
+    return Watermark.NAMES.contains(name) || name.equals(IdentityCopy.NAME);
   }
 
   private static String recovered(StorageFolder folder) throws IOException {

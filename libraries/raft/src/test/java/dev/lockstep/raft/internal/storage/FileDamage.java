@@ -1,6 +1,7 @@
 package dev.lockstep.raft.internal.storage;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -9,7 +10,15 @@ public enum FileDamage {
   FLIPPED_BIT,
   ZEROED_PAGE,
   TRUNCATED,
-  DELETED;
+  DELETED,
+  BAD_SECTOR;
+
+  /** One kind of damage at one place. */
+  record Fault(FileDamage kind, String file, int at) {
+    void applyTo(MemoryFolder folder) throws IOException {
+      kind.apply(folder, file, at);
+    }
+  }
 
   private static final int PAGE_BYTES = 128;
 
@@ -21,16 +30,31 @@ public enum FileDamage {
       case ZEROED_PAGE -> file.corrupt(at, Math.min(at + PAGE_BYTES, file.size()), old -> 0);
       case TRUNCATED -> file.cut(at);
       case DELETED -> folder.remove(name);
+      case BAD_SECTOR -> file.badOffset = at;
     }
   }
 
+  /** Returns each kind of damage at the beginning, in the middle and near the end of each file. */
+  static List<Fault> faultsIn(MemoryFolder folder) throws IOException {
+    List<Fault> faults = new ArrayList<>();
+    for (String name : folder.list()) {
+      int size = (int) folder.size(name);
+      for (FileDamage kind : values()) {
+        for (int at : kind == DELETED ? List.of(0) : List.of(0, size / 2, size - 20)) {
+          faults.add(new Fault(kind, name, at));
+        }
+      }
+    }
+    return faults;
+  }
+
   /**
-   * Damages a random file. The storage cannot tell damage from a torn write if it has also lost the
-   * evidence of the sync, so this method leaves that evidence intact, and makes it durable.
+   * Damages a random file. The storage cannot tell damage from a torn write if the watermark lags,
+   * so this method makes the watermark durable.
    */
   public static void applyAtRandom(MemoryFolder folder, RandomGenerator random) throws IOException {
     List<String> names = folder.list().stream().filter(name -> !name.contains("/")).toList();
-    if (!names.contains(Watermark.NAME)) {
+    if (!names.containsAll(Watermark.NAMES)) {
       return;
     }
     FolderScan scan = FolderScan.of(folder);
@@ -49,13 +73,13 @@ public enum FileDamage {
     if (name.equals(NumberedFile.SEGMENT.name(synced.segment()))) {
       size = Math.min(size, synced.offset());
     }
-    if (size == 0
-        || (name.endsWith(".log") && !segments.contains(name))
-        || (name.equals(Watermark.NAME) && !scan.damage().isEmpty())) {
+    if (size == 0 || (name.endsWith(".log") && !segments.contains(name))) {
       return;
     }
-    folder.file(Watermark.NAME).sync();
-    folder.file(Watermark.NAME).stopTearing();
+    for (String watermark : Watermark.NAMES) {
+      folder.file(watermark).sync();
+      folder.file(watermark).stopTearing();
+    }
     values()[random.nextInt(values().length)].apply(folder, name, random.nextInt((int) size));
   }
 }

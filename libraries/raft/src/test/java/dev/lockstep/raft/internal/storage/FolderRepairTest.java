@@ -10,6 +10,7 @@ import dev.lockstep.raft.internal.io.RaftStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,59 @@ class FolderRepairTest {
         }
       }
     }
+  }
+
+  @Test
+  @Tag("ci")
+  void any_two_damaged_files_lead_to_a_safe_repair_or_a_refusal() throws IOException {
+    MemoryFolder released = killed.copy();
+    released.remove(Watermark.COPY);
+    for (MemoryFolder original : List.of(closed, killed, released)) {
+      List<FileDamage.Fault> faults = FileDamage.faultsIn(original);
+      for (FileDamage.Fault one : faults) {
+        for (FileDamage.Fault other : faults) {
+          if (one.file().compareTo(other.file()) < 0) {
+            MemoryFolder folder = original.copy();
+            one.applyTo(folder);
+            other.applyTo(folder);
+            assertSafeOrRefused(folder, one + " and " + other);
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  void a_log_that_is_cut_at_any_byte_is_repaired_with_one_watermark_and_refused_with_none()
+      throws IOException {
+    for (int size = 0; size < closed.size(lastSegment) - SegmentSalvage.MARK_BYTES; size++) {
+      MemoryFolder folder = closed.copy();
+      FileDamage.TRUNCATED.apply(folder, lastSegment, size);
+      FileDamage.TRUNCATED.apply(folder, Watermark.NAME, 0);
+      assertSafe(start(folder.copy()), "cut at " + size);
+
+      folder.remove(Watermark.COPY);
+      assertThatThrownBy(() -> start(folder))
+          .hasMessageContainingAll("watermark is missing or unreadable", "cannot repair");
+    }
+  }
+
+  @Test
+  void a_read_error_costs_only_the_entries_on_its_page() throws IOException {
+    MemoryFolder folder = new MemoryFolder();
+    try (RaftStorage storage = FileStorage.open(folder, 100_000)) {
+      storage.recover(new StorageModel());
+      append(storage, 1, 1, 300);
+    }
+    FileDamage.BAD_SECTOR.apply(folder, NumberedFile.SEGMENT.name(1), 5_000);
+
+    FolderScan scan = FolderScan.of(folder);
+    assertThat(scan.damage()).singleElement().asString().contains("1.log cannot be read at offset");
+    // An entry takes about 50 bytes, so a page holds about 80.
+    assertThat(scan.entries()).hasSizeBetween(215, 220);
+    StorageModel repaired = start(folder);
+    assertThat(repaired.lastIndex()).isBetween(78L, 81L);
+    assertThat(repaired.lost).isEqualTo(new LogPosition(1, 300));
   }
 
   @Test
@@ -164,6 +218,7 @@ class FolderRepairTest {
   void a_copy_that_an_earlier_release_has_left_behind_is_not_trusted() throws IOException {
     byte[] copy = closed.bytes(IdentityCopy.NAME);
     byte[] watermark = closed.bytes(Watermark.NAME);
+    byte[] watermarkCopy = closed.bytes(Watermark.COPY);
     try (RaftStorage storage = FileStorage.open(closed, 10_000)) {
       storage.recover(new StorageModel());
       storage.saveVote(TERM + 5, "b");
@@ -172,6 +227,7 @@ class FolderRepairTest {
     // An earlier release writes neither the copy nor the watermark's second record.
     System.arraycopy(closed.bytes(Watermark.NAME), 0, watermark, 0, FIRST_WATERMARK_RECORD_BYTES);
     closed.put(Watermark.NAME, watermark);
+    closed.put(Watermark.COPY, watermarkCopy);
     closed.put(IdentityCopy.NAME, copy);
     FileDamage.TRUNCATED.apply(closed, lastSegment, (int) closed.size(lastSegment) - 20);
     long operations = closed.operations();
@@ -182,6 +238,7 @@ class FolderRepairTest {
 
   @Test
   void a_folder_of_an_earlier_release_is_repaired_unless_a_vote_may_be_hidden() throws IOException {
+    closed.remove(Watermark.COPY);
     closed.remove(IdentityCopy.NAME);
     closed.put(
         Watermark.NAME, Arrays.copyOf(closed.bytes(Watermark.NAME), FIRST_WATERMARK_RECORD_BYTES));
@@ -197,7 +254,7 @@ class FolderRepairTest {
   void an_older_manifest_is_noticed_without_the_watermark() throws IOException {
     Manifest manifest = Manifest.read(killed);
     new Manifest(manifest.salt(), manifest.first(), manifest.sizes().subList(0, 1)).write(killed);
-    killed.remove(Watermark.NAME);
+    Watermark.NAMES.forEach(killed::remove);
 
     assertThatThrownBy(() -> start(killed)).hasMessageContaining("manifest is older than the log");
   }
@@ -205,7 +262,7 @@ class FolderRepairTest {
   @Test
   void a_truncated_segment_is_no_torn_write_if_the_watermark_is_missing() throws IOException {
     FileDamage.TRUNCATED.apply(killed, lastSegment, (int) killed.size(lastSegment) - 20);
-    killed.remove(Watermark.NAME);
+    Watermark.NAMES.forEach(killed::remove);
 
     assertThatThrownBy(() -> start(killed)).hasMessageContaining("may hide its latest vote");
   }
@@ -244,6 +301,26 @@ class FolderRepairTest {
     StorageModel repaired = StorageModel.of(storage);
     assertThat(repaired.lastIndex()).isZero();
     assertThat(repaired.lost).isEqualTo(new LogPosition(1, 3));
+  }
+
+  /** Also checks that a scan, on which the inspection of a folder rests, agrees with the node. */
+  private void assertSafeOrRefused(MemoryFolder folder, String what) throws IOException {
+    boolean looksIntact = FolderScan.of(folder).damage().isEmpty();
+    try {
+      assertThat(StorageModel.of(FileStorage.open(folder, 250)))
+          .as(what)
+          .hasToString(sound.toString());
+      assertThat(looksIntact).as(what).isTrue();
+      return;
+    } catch (DamagedDataException e) {
+      assertThat(looksIntact).as(what).isFalse();
+    }
+    try {
+      assertSafe(start(folder), what);
+    } catch (IOException e) {
+      assertThat(e).as(what).hasMessageContaining("cannot repair itself");
+      assertThat(folder.operations()).as(what).isZero();
+    }
   }
 
   private void assertSafe(StorageModel repaired, String what) {

@@ -80,6 +80,7 @@ class FormatTest {
 
     Map<String, String> all = new TreeMap<>(FILES);
     ADDITIONS.forEach((name, hex) -> all.merge(name, hex, String::concat));
+    all.put(Watermark.COPY, all.get(Watermark.NAME));
     assertThat(folder.list()).hasSameElementsAs(all.keySet());
     for (Map.Entry<String, String> file : all.entrySet()) {
       assertThat(HexFormat.of().formatHex(folder.bytes(file.getKey())))

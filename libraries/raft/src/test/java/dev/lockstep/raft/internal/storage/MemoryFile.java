@@ -18,6 +18,10 @@ final class MemoryFile {
   private int size;
   private int storedSize;
   private boolean tears = true;
+
+  /** The offset of a byte that cannot be read, or -1. */
+  int badOffset = -1;
+
   private final BitSet dirty = new BitSet();
 
   int size() {
@@ -40,6 +44,9 @@ final class MemoryFile {
   }
 
   void truncate(int shorter) {
+    if (badOffset >= shorter) {
+      badOffset = -1;
+    }
     dirty.clear(shorter, size);
     size = shorter;
   }

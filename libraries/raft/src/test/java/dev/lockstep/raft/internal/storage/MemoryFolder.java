@@ -1,6 +1,8 @@
 package dev.lockstep.raft.internal.storage;
 
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
@@ -74,7 +76,7 @@ public final class MemoryFolder implements StorageFolder {
 
   /** Returns the content of a file. */
   public byte[] bytes(String name) throws IOException {
-    return read(name, 0).readAllBytes();
+    return file(name).read(0).readAllBytes();
   }
 
   /** Replaces the contents of a file on disk, to simulate corruption. */
@@ -117,7 +119,21 @@ public final class MemoryFolder implements StorageFolder {
     if (offset > size(name)) {
       throw new EOFException();
     }
-    return file(name).read((int) offset);
+    int bad = file(name).badOffset;
+    InputStream content = file(name).read((int) offset);
+    if (bad < offset) {
+      return content;
+    }
+    return new FilterInputStream(new ByteArrayInputStream(content.readNBytes(bad - (int) offset))) {
+      @Override
+      public int read(byte[] bytes, int from, int length) throws IOException {
+        if (length > 0 && in.available() == 0) {
+          throw CorruptStorageException.unreadable(
+              MemoryFolder.this, name, bad, new IOException("Input/output error"));
+        }
+        return in.read(bytes, from, length);
+      }
+    };
   }
 
   @Override

@@ -30,6 +30,7 @@ class RandomDamageTest {
     ZEROED_PAGE,
     TRUNCATED,
     DELETED,
+    BAD_SECTOR,
     OLDER_VERSION,
     MISDIRECTED_BLOCK
   }
@@ -93,10 +94,12 @@ class RandomDamageTest {
         case "released" -> {
           // An earlier release writes neither the copy nor the watermark's second record.
           folder.remove(IdentityCopy.NAME);
+          folder.remove(Watermark.COPY);
           folder.file(Watermark.NAME).cut(FolderRepairTest.FIRST_WATERMARK_RECORD_BYTES);
         }
         default -> {
           folder.file(Watermark.NAME).stopTearing();
+          folder.file(Watermark.COPY).stopTearing();
           folder.crash(random);
         }
       }
@@ -180,14 +183,14 @@ class RandomDamageTest {
     private final Follower truth;
     private final SplittableRandom random;
     private final MemoryFolder folder;
-    private boolean isWatermarkSuspect;
+    private boolean mayWatermarkLag;
     private boolean isLastSegmentSuspect;
 
     Trial(Follower truth) throws IOException {
       this.truth = truth;
       this.random = truth.random;
       this.folder = truth.folder.copy();
-      this.isWatermarkSuspect = truth.ending.equals("unpowered");
+      this.mayWatermarkLag = truth.ending.equals("unpowered");
       steps.add(truth.ending);
     }
 
@@ -224,8 +227,10 @@ class RandomDamageTest {
           throw e;
         }
       }
-      if (folder.list().contains(Watermark.NAME)) {
-        folder.file(Watermark.NAME).stopTearing();
+      for (String name : Watermark.NAMES) {
+        if (folder.list().contains(name)) {
+          folder.file(name).stopTearing();
+        }
       }
       folder.crash(random);
     }
@@ -233,18 +238,22 @@ class RandomDamageTest {
     private void damage() throws IOException {
       List<String> names = folder.list().stream().filter(name -> !name.contains("/")).toList();
       String name = names.get(random.nextInt(names.size()));
-      boolean isWatermark = name.equals(Watermark.NAME);
+
+      byte[] bytes = folder.bytes(name);
+      Fault fault = bytes.length == 0 ? Fault.DELETED : pick(List.of(Fault.values()));
+      boolean lags =
+          name.equals(Watermark.NAME)
+              && fault == Fault.OLDER_VERSION
+              && truth.ending.equals("released");
       boolean isLastSegment =
           name.endsWith(".log") && name.compareTo(lastSegment(truth.folder)) >= 0;
       // Damage at the end of the log looks like a torn write if the watermark does not cover it.
-      if ((isWatermark && isLastSegmentSuspect) || (isLastSegment && isWatermarkSuspect)) {
+      if ((lags && isLastSegmentSuspect) || (isLastSegment && mayWatermarkLag)) {
         return;
       }
-      isWatermarkSuspect |= isWatermark;
+      mayWatermarkLag |= lags;
       isLastSegmentSuspect |= isLastSegment;
-      byte[] bytes = folder.bytes(name);
       int at = random.nextInt(Math.max(1, bytes.length));
-      Fault fault = bytes.length == 0 ? Fault.DELETED : pick(List.of(Fault.values()));
       steps.add(fault + " " + name + " at " + at);
       switch (fault) {
         case OLDER_VERSION ->

@@ -1,0 +1,210 @@
+package dev.lockstep.raft.internal.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.raft.internal.io.LogPosition;
+import dev.lockstep.raft.internal.io.RaftStorage;
+import dev.lockstep.raft.internal.replica.RecoveredState;
+import dev.lockstep.raft.internal.storage.FileDamage;
+import dev.lockstep.raft.internal.storage.FileStorage;
+import dev.lockstep.raft.internal.storage.FolderScan;
+import dev.lockstep.raft.internal.storage.MemoryFolder;
+import dev.lockstep.raft.internal.storage.RecordLocation;
+import dev.lockstep.raft.internal.storage.SalvagedEntry;
+import dev.lockstep.raft.internal.wire.BackupPart;
+import dev.lockstep.raft.internal.wire.EntryPayload;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Merges the damaged folders of random clusters, whose logs diverge and have snapshots. The
+ * property {@code lockstep.folders} sets the number of clusters.
+ */
+final class MergedLogTest {
+
+  private static final long SEED = Long.getLong("seed", 1);
+  private static final int CLUSTERS = Integer.getInteger("lockstep.folders", 300);
+
+  /** The storage of a node, with the terms of all its entries. */
+  private static final class Node {
+    final MemoryFolder folder = new MemoryFolder();
+    final RaftStorage storage = FileStorage.open(folder, 600);
+    final List<Long> terms = new ArrayList<>();
+    final List<List<Long>> logsAsLeader = new ArrayList<>();
+    int snapshotIndex;
+
+    Node() throws IOException {
+      storage.recover(new RecoveredState());
+    }
+
+    LogPosition end() {
+      return terms.isEmpty() ? LogPosition.START : new LogPosition(terms.getLast(), terms.size());
+    }
+
+    Node append(long term, int count) throws IOException {
+      for (int i = 0; i < count; i++) {
+        EntryPayload payload =
+            end().term() == term
+                ? new EntryPayload.Requests(List.of(new byte[40]))
+                : new EntryPayload.NoOp();
+        terms.add(term);
+        storage.append(terms.size(), term, payload.encode());
+        storage.sync();
+      }
+      return this;
+    }
+
+    int sharedWith(List<Long> other) {
+      int mismatch = Arrays.mismatch(terms.toArray(), other.toArray());
+      return mismatch < 0 ? terms.size() : mismatch;
+    }
+
+    void follow(Node leader, int count) throws IOException {
+      int from = sharedWith(leader.terms);
+      for (int i = from; i < Math.min(from + count, leader.terms.size()); i++) {
+        terms.subList(i, terms.size()).clear();
+        append(leader.terms.get(i), 1);
+      }
+    }
+
+    Node compact(int index) throws IOException {
+      if (index > snapshotIndex) {
+        try (RaftStorage.SnapshotWriter out = storage.createSnapshot(index)) {
+          out.finish();
+        }
+        storage.compact(index, terms.get(index - 1), new byte[0], true);
+        storage.sync();
+        snapshotIndex = index;
+      }
+      return this;
+    }
+
+    Node damage(int index) throws IOException {
+      for (SalvagedEntry entry : FolderScan.of(folder).entries()) {
+        if (entry.position().index() == index) {
+          RecordLocation at = entry.location();
+          FileDamage.FLIPPED_BIT.apply(
+              folder, "%018d.log".formatted(at.segment()), (int) at.to() - 1);
+        }
+      }
+      return this;
+    }
+  }
+
+  @Test
+  void an_uncommitted_entry_fills_no_hole_in_a_later_log() throws IOException {
+    Node stale = new Node().append(1, 9);
+
+    assertThat(merge(stale, new Node().append(1, 3).append(2, 4).damage(6)).last())
+        .isEqualTo(new LogPosition(2, 5));
+    assertThat(merge(stale, new Node().append(1, 3).append(2, 4).damage(4)).last())
+        .isEqualTo(new LogPosition(1, 3));
+    assertThat(merge(stale, new Node().append(1, 3).append(2, 4).damage(3)).last())
+        .isEqualTo(new LogPosition(2, 7));
+  }
+
+  @Test
+  void a_snapshot_outweighs_a_higher_term() throws IOException {
+    MergedLog log = merge(new Node().append(1, 5).compact(4), new Node().append(1, 2).append(2, 6));
+
+    assertThat(log.last()).isEqualTo(new LogPosition(1, 5));
+    assertThat(log.contradicts(new LogPosition(2, 8))).isTrue();
+  }
+
+  @Test
+  @Tag("ci")
+  void the_committed_entries_are_kept_up_to_the_first_that_is_intact_nowhere() throws IOException {
+    for (long seed = SEED; seed < SEED + CLUSTERS; seed++) {
+      Random random = new Random(new SplittableRandom(seed).nextLong());
+      List<Node> nodes = Arrays.asList(new Node(), new Node(), new Node());
+      List<Long> committed = runRaft(nodes, random);
+      Set<LogPosition> intact = new HashSet<>();
+      int expected = 0;
+      for (Node node : nodes) {
+        node.storage.close();
+        List<String> names =
+            node.folder.list().stream().filter(name -> name.startsWith("0")).toList();
+        String name = names.get(random.nextInt(names.size()));
+        List<FileDamage> kinds = List.of(FileDamage.values());
+        kinds
+            .get(random.nextInt(kinds.size()))
+            .apply(node.folder, name, random.nextInt((int) node.folder.size(name)));
+        FolderScan scan = FolderScan.of(node.folder);
+        scan.entries().forEach(entry -> intact.add(entry.position()));
+        expected =
+            Math.max(expected, scan.isSnapshotIntact(node.snapshotIndex) ? node.snapshotIndex : 0);
+      }
+      while (expected < committed.size()
+          && intact.contains(new LogPosition(committed.get(expected), expected + 1))) {
+        expected++;
+      }
+
+      MergedLog log = merge(nodes.toArray(Node[]::new));
+      if (!log.last().equals(log.knownEnd())) {
+        // Below a lost entry, nothing may show that a rival of a higher term was not committed.
+        for (LogPosition rival : intact) {
+          if (rival.index() <= expected
+              && rival.index() > log.committedIndex()
+              && rival.term() > committed.get((int) rival.index() - 1)) {
+            expected = (int) rival.index() - 1;
+          }
+        }
+      }
+
+      List<Long> terms = new ArrayList<>(committed.subList(0, (int) log.snapshot().index()));
+      log.copyTo(part -> terms.add(((BackupPart.Entries) part).entries().getFirst().term()));
+      assertThat(terms.stream().limit(expected))
+          .as("seed %s", seed)
+          .containsExactlyElementsOf(committed.subList(0, expected));
+      assertThat(nodes.stream().flatMap(node -> node.logsAsLeader.stream()))
+          .as("seed %s: the result is a prefix of a leader's log", seed)
+          .anyMatch(each -> Collections.indexOfSubList(each, terms) == 0);
+    }
+  }
+
+  /**
+   * Elects leaders that replicate parts of their logs, and returns the committed entries' terms.
+   */
+  private static List<Long> runRaft(List<Node> nodes, Random random) throws IOException {
+    List<Long> committed = List.of();
+    for (long term = 1; term < 8; term += random.nextInt(1, 3)) {
+      Collections.shuffle(nodes, random);
+      Node leader = Collections.max(nodes.subList(0, 2), Comparator.comparing(Node::end));
+      for (Node node : nodes) {
+        node.storage.saveVote(term, "leader");
+      }
+      leader.append(term, random.nextInt(1, 7));
+      leader.logsAsLeader.add(List.copyOf(leader.terms));
+      for (Node node : nodes) {
+        node.follow(leader, random.nextInt(3) == 0 ? 0 : random.nextInt(15));
+        if (!node.equals(leader)
+            && node.end().term() == term
+            && node.terms.size() > committed.size()) {
+          committed = List.copyOf(node.terms);
+        }
+        if (random.nextInt(6) == 0) {
+          node.compact(node.sharedWith(committed));
+        }
+      }
+    }
+    return committed;
+  }
+
+  private static MergedLog merge(Node... nodes) throws IOException {
+    List<FolderScan> scans = new ArrayList<>();
+    for (Node node : nodes) {
+      scans.add(FolderScan.of(node.folder));
+    }
+    return new MergedLog(scans);
+  }
+}
