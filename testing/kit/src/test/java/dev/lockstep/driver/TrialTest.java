@@ -559,6 +559,9 @@ class TrialTest {
     assertThat(report.allEdges()).isEqualTo(4);
     assertThat(report.edges()).isEqualTo(2);
     assertThat(report.notTaken()).isEqualTo(new TrialReport.NotTaken(0, 0, 2));
+    assertThat(report.warnings())
+        .containsExactly(
+            "no path led the code to a step of TakeTails, so that code was not tested");
   }
 
   /** A coin that always shows the same side. */

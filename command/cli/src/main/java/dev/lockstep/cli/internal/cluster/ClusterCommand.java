@@ -2,6 +2,7 @@ package dev.lockstep.cli.internal.cluster;
 
 import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
@@ -9,6 +10,7 @@ import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.cluster.internal.analysis.ClusterResult;
 import dev.lockstep.cluster.internal.analysis.RunJudge;
 import dev.lockstep.cluster.internal.analysis.SavedRun;
 import dev.lockstep.cluster.internal.protocol.Judgement;
@@ -19,11 +21,11 @@ import dev.lockstep.cluster.internal.store.RunFolder;
 import dev.lockstep.cluster.internal.store.RunManifest;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +126,7 @@ public sealed class ClusterCommand implements Callable<Integer> permits Maelstro
   private int runAll() throws InputException, SpecException, IOException, InterruptedException {
     for (int number = 1; !wasInterrupted; number++) {
       ClusterResult result = judge(run(number));
-      boolean isLast = number == running.testCount || result.verdict() != Verdict.HOLDS;
+      boolean isLast = number == running.testCount || verdictOf(result) != Verdict.HOLDS;
       int exitCode = report(result, isLast);
       if (isLast) {
         return exitCode;
@@ -191,28 +193,27 @@ public sealed class ClusterCommand implements Callable<Integer> permits Maelstro
       availability.ifPresent(
           fraction -> checks.put("availability", judge.judgeAvailability(fraction)));
       if (hasSpec) {
-        keepForEarlyEnd(ClusterResult.of(run, checks, List.of(), rule));
+        keepForEarlyEnd(combine(run, checks));
         output.phases().follow("the messages were checked");
         checks.put(
-            "messages",
+            ClusterResult.MESSAGES,
             judge.judgeMessages(() -> MessageCheck.judge(judging, run.folder(), budget())));
         output.phases().end();
       }
     }
-    List<String> warnings = new ArrayList<>();
-    if (run.problems().isEmpty()) {
-      boolean expectsLeader = name.equals("lin-kv") && run.manifest().nodes() > 1;
-      // If the user asked for no faults, their absence is no omission, so --strict must not reject
-      // the run.
-      boolean expectsFaults = !(rule.isStrict() && run.manifest().withoutFaults());
-      warnings.addAll(judge.warnings(expectsLeader, expectsFaults));
-      checks.values().forEach(check -> warnings.addAll(check.warnings()));
-    }
-    if (!judging.consistencyModels.isEmpty() && !name.startsWith("txn-")) {
-      warnings.add(
-          "--consistency-models was not checked, because " + name + " has no transactions");
-    }
-    return ClusterResult.of(run, checks, warnings, rule);
+    return combine(run, checks);
+  }
+
+  private ClusterResult combine(SavedRun run, Map<String, Judgement> checks) {
+    return ClusterResult.of(run, checks, !judging.consistencyModels.isEmpty(), rule.isStrict());
+  }
+
+  private static Verdict verdictOf(ClusterResult result) {
+    return Verdicts.of(result.assessment().outcome());
+  }
+
+  private ObjectNode document(ClusterResult result) {
+    return output.document().setAll(result.toJson());
   }
 
   /**
@@ -220,13 +221,13 @@ public sealed class ClusterCommand implements Callable<Integer> permits Maelstro
    * exceeds its budget and the process has to be terminated.
    */
   private void keepForEarlyEnd(ClusterResult soFar) {
-    output.phases().recordVerdict(soFar.verdict());
+    output.phases().recordVerdict(verdictOf(soFar));
     output
         .phases()
         .onEarlyEnd(
             (cause, members) -> {
               if (output.isJson()) {
-                members.setAll(soFar.document(output).remove(List.of("verdict")));
+                members.setAll(document(soFar).remove(List.of("verdict")));
               } else {
                 soFar.print(output);
               }
@@ -243,16 +244,16 @@ public sealed class ClusterCommand implements Callable<Integer> permits Maelstro
       result.print(output);
     }
     boolean isWritten =
-        output.save(file, () -> new ClusterPage(result).write(file, result.document(output)));
+        output.save(file, () -> new ClusterPage(result).write(file, document(result)));
     if (output.isJson() && isLast) {
-      output.print(result.document(output).put("report", isWritten ? file.toString() : null));
+      output.print(document(result).put("report", isWritten ? file.toString() : null));
     } else if (!output.isJson() && isWritten) {
       output.line("report: " + file);
     }
     if (isWritten && isLast) {
       opening.show(file, output);
     }
-    return result.verdict().exitCode();
+    return verdictOf(result).exitCode();
   }
 
   private Duration budget() {

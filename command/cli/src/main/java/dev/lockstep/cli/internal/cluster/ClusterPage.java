@@ -2,6 +2,7 @@ package dev.lockstep.cli.internal.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cluster.internal.analysis.ClusterResult;
 import dev.lockstep.cluster.internal.analysis.LatencySummary;
 import dev.lockstep.cluster.internal.analysis.SavedRun;
 import dev.lockstep.cluster.internal.protocol.Call;

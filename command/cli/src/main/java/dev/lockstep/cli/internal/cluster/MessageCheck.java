@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Validates the messages of a cluster run against a spec. A message that the spec does not
@@ -71,7 +72,7 @@ final class MessageCheck {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "no message is a step of " + spec);
     }
     List<String> details =
-        report.runs().stream().flatMap(run -> run.explanation().stream()).distinct().toList();
+        report.runs().stream().flatMap(run -> details(run).stream()).distinct().toList();
     return new Judgement(
         HistoryVerdict.HOLDS,
         spec + " allows all " + TextFormats.count(steps, "event"),
@@ -80,15 +81,26 @@ final class MessageCheck {
         report.runs().stream().flatMap(run -> warnings(run).stream()).distinct().toList());
   }
 
-  private static List<String> warnings(RunResult run) {
+  /** Returns the explanation without the lines of the {@link #warnings}. */
+  private static List<String> details(RunResult run) {
+    List<Diagnostic> all = run.assessment().warnings();
+    List<String> lines = run.explanation();
+    // The explanation ends with one line for each warning.
+    int first = lines.size() - all.size();
+    return IntStream.range(0, lines.size())
+        .filter(at -> at < first || UNAVOIDABLE_WARNINGS.contains(all.get(at - first).code()))
+        .mapToObj(lines::get)
+        .toList();
+  }
+
+  private static List<Diagnostic> warnings(RunResult run) {
     return run.assessment().warnings().stream()
         .filter(warning -> !UNAVOIDABLE_WARNINGS.contains(warning.code()))
-        .map(warning -> "messages: " + warning.text())
         .toList();
   }
 
   private static Judgement stopped(String spec, RunResult run) {
-    List<String> details = run.explanation();
+    List<String> details = details(run);
     Optional<Validation.Stop> stop = run.validation().stopped();
     if (run.validation().verdict() != Verdict.VIOLATED || stop.isEmpty()) {
       return new Judgement(

@@ -34,6 +34,15 @@ class HistorySpecTest {
   }
 
   @Test
+  void a_warning_names_the_invariants_that_are_not_checked() throws IOException {
+    Files.writeString(folder.resolve("Pool.cfg"), "INVARIANT Empty\n");
+
+    CommandRun run = check(POOL.replace("====", "Empty == items = {}\n===="), "drop -> true");
+
+    assertThat(run.out()).contains("holds", "warning: a history is not checked against", ": Empty");
+  }
+
+  @Test
   void a_lease_may_expire_but_a_write_with_its_stale_revision_is_a_violation() {
     CommandRun run =
         CommandRun.of(

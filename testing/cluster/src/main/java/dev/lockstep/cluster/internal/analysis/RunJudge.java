@@ -1,10 +1,12 @@
 package dev.lockstep.cluster.internal.analysis;
 
 import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.ClusterWarning;
 import dev.lockstep.cluster.internal.protocol.ErrorCode;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.Workload;
 import dev.lockstep.common.internal.faults.FaultKind;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Outcome;
 import java.time.Duration;
@@ -195,7 +197,7 @@ public final class RunJudge {
    * @param expectsLeader whether the run should include leader elections
    * @param expectsFaults whether to warn if no fault was injected
    */
-  public List<String> warnings(boolean expectsLeader, boolean expectsFaults) {
+  public List<Diagnostic> warnings(boolean expectsLeader, boolean expectsFaults) {
     RunStatistics statistics = run.statistics();
     List<String> gaps = new ArrayList<>();
     if (statistics.ok() < MIN_SUCCESSES || statistics.ok() < statistics.operations() / 10) {
@@ -212,21 +214,26 @@ public final class RunJudge {
     } else if (run.logConflicts().isConflictFree()) {
       gaps.add("no two leaders sent conflicting entries");
     }
-    List<String> warnings = new ArrayList<>();
+    List<Diagnostic> warnings = new ArrayList<>();
     if (!gaps.isEmpty()) {
-      warnings.add("the run exercised little: " + String.join("; ", gaps));
+      warnings.add(
+          ClusterWarning.EXERCISED_LITTLE.with(
+              "the run exercised little: " + String.join("; ", gaps)));
     }
     if (expectsLeader
         && !statistics.faults().isEmpty()
         && !statistics.faults().containsKey(FaultKind.KILL.word())) {
       warnings.add(
-          "no node was killed; `lockstep cluster` kills nodes by default only if they keep files in"
-              + " $LOCKSTEP_NODE_DIR");
+          ClusterWarning.NO_KILL.with(
+              "no node was killed; `lockstep cluster` kills nodes by default only if they keep"
+                  + " files in $LOCKSTEP_NODE_DIR"));
     }
     if (run.history().firstStrayReply() > 0) {
       warnings.add(
-          "messages to clients that answer none of their requests were ignored, the first at line "
-              + run.history().firstStrayReply());
+          ClusterWarning.STRAY_REPLY.with(
+              "messages to clients that answer none of their requests were ignored, the first at"
+                  + " line "
+                  + run.history().firstStrayReply()));
     }
     return warnings;
   }

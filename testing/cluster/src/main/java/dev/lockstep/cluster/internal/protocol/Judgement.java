@@ -1,5 +1,6 @@
 package dev.lockstep.cluster.internal.protocol;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.history.HistoryVerdict;
 import java.util.List;
 
@@ -19,7 +20,7 @@ public record Judgement(
     String summary,
     List<String> details,
     List<Integer> offendingLines,
-    List<String> warnings,
+    List<Diagnostic> warnings,
     List<MissingElement> missing) {
 
   /** Copies the lists. */
@@ -36,7 +37,7 @@ public record Judgement(
       String summary,
       List<String> details,
       List<Integer> offendingLines,
-      List<String> warnings) {
+      List<Diagnostic> warnings) {
     this(verdict, summary, details, offendingLines, warnings, List.of());
   }
 

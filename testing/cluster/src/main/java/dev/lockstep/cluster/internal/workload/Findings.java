@@ -6,6 +6,7 @@ import static dev.lockstep.history.HistoryVerdict.VIOLATED;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cluster.internal.protocol.Call;
+import dev.lockstep.cluster.internal.protocol.ClusterWarning;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.Message;
 import dev.lockstep.cluster.internal.protocol.MissingElement;
@@ -36,7 +37,7 @@ final class Findings {
   private final List<String> violations = new ArrayList<>();
   private final Set<Integer> lines = new LinkedHashSet<>();
   private final List<String> undecided = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Diagnostic> warnings = new ArrayList<>();
   private final List<MissingElement> missing = new ArrayList<>();
 
   Findings(List<Call> calls) {
@@ -70,7 +71,7 @@ final class Findings {
   /** Adds the reason and the warnings of a history check. The caller describes its violations. */
   void addLimitsOf(HistoryResult result) {
     result.assessment().reason().map(Diagnostic::text).ifPresent(undecided::add);
-    warnings.addAll(result.assessment().warningTexts());
+    warnings.addAll(result.assessment().warnings());
   }
 
   void undecided(String sentence) {
@@ -93,7 +94,7 @@ final class Findings {
   }
 
   void warning(String sentence) {
-    warnings.add(sentence);
+    warnings.add(ClusterWarning.WORKLOAD.with(sentence));
   }
 
   boolean isViolated() {

@@ -71,7 +71,7 @@ final class RunJudgeTest {
     journal.event(RunEvent.TAKEOVER, "n1");
     send("n1", "n0", "{'prev_log_index':%s,'entries':[{'term':%s}]}".formatted(previous, term));
 
-    assertThat(end().warnings(true, true).getFirst().contains("conflicting entries"))
+    assertThat(end().warnings(true, true).getFirst().text().contains("conflicting entries"))
         .isEqualTo(warns);
   }
 

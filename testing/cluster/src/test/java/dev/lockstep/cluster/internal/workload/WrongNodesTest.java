@@ -12,6 +12,7 @@ import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.ErrorCode;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.MessageBodies;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.history.HistoryVerdict;
 import java.time.Duration;
 import java.util.HashMap;
@@ -109,8 +110,10 @@ class WrongNodesTest {
   void weak_isolation_warns_about_nodes_that_store_or_replicate_nothing() {
     String name = "txn-rw-register";
     assertThat(readCommitted((node, request) -> new CorrectServer(name).handle(request)).warnings())
+        .map(Diagnostic::text)
         .containsExactly("no transaction read anything that was written by another transaction");
     assertThat(readCommitted(separate(name)).warnings())
+        .map(Diagnostic::text)
         .containsExactly("no transaction read anything that was written on another node");
   }
 
@@ -153,7 +156,9 @@ class WrongNodesTest {
     Judgement found =
         RandomRun.judge("kafka", new RandomRun("kafka", new Random(SEED), cluster).calls(CALLS));
     assertThat(found.verdict()).as("seed %d: %s", SEED, found).isEqualTo(HOLDS);
-    assertThat(found.warnings()).anyMatch(text -> text.contains("that the cluster acknowledged"));
+    assertThat(found.warnings())
+        .map(Diagnostic::text)
+        .anyMatch(text -> text.contains("that the cluster acknowledged"));
   }
 
   @Test
@@ -166,6 +171,7 @@ class WrongNodesTest {
     Judgement found = RandomRun.judge("kafka", calls);
     assertThat(found.verdict()).as("seed %d: %s", SEED, found).isEqualTo(HOLDS);
     assertThat(found.warnings())
+        .map(Diagnostic::text)
         .singleElement()
         .asString()
         .contains("a lost commit would not show");

@@ -1,20 +1,18 @@
-package dev.lockstep.cli.internal.cluster;
+package dev.lockstep.cluster.internal.analysis;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
-import dev.lockstep.cluster.internal.analysis.PropagationSummary;
-import dev.lockstep.cluster.internal.analysis.RunStatistics;
-import dev.lockstep.cluster.internal.analysis.SavedRun;
+import dev.lockstep.cluster.internal.protocol.ClusterWarning;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.MessageJson;
 import dev.lockstep.cluster.internal.store.RunManifest;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.WarningPrinter;
-import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.output.Verdicts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,21 +27,51 @@ import java.util.stream.Collectors;
  *     messages} and {@code availability}
  * @param assessment the verdict on the whole run, with the warnings of all checks
  */
-record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdict assessment) {
+public record ClusterResult(SavedRun run, Map<String, Judgement> checks, Assessment assessment)
+    implements Result {
 
-  static ClusterResult of(
-      SavedRun run, Map<String, Judgement> checks, List<String> warnings, VerdictRule rule) {
-    List<Verdict> verdicts =
-        checks.values().stream().map(check -> VerdictRule.verdictOf(check.verdict())).toList();
+  /** The name of the check of the messages against a spec. */
+  public static final String MESSAGES = "messages";
+
+  /**
+   * Combines the checks of a run, and adds the warnings about the run itself.
+   *
+   * @param hasLevels whether the user named isolation levels
+   */
+  public static ClusterResult of(
+      SavedRun run, Map<String, Judgement> checks, boolean hasLevels, boolean strict) {
+    String workload = run.manifest().workload();
+    List<Diagnostic> warnings = new ArrayList<>();
+    if (run.problems().isEmpty()) {
+      boolean expectsLeader = workload.equals("lin-kv") && run.manifest().nodes() > 1;
+      // If the user asked for no faults, their absence is no omission for a strict check.
+      boolean expectsFaults = !(strict && run.manifest().withoutFaults());
+      warnings.addAll(new RunJudge(run).warnings(expectsLeader, expectsFaults));
+      checks.forEach(
+          (name, check) -> {
+            String subject = name.equals(MESSAGES) ? name + ": " : "";
+            check.warnings().forEach(one -> warnings.add(one.code().with(subject + one.text())));
+          });
+    }
+    if (hasLevels && !workload.startsWith("txn-")) {
+      warnings.add(
+          ClusterWarning.UNUSED_LEVELS.with(
+              "--consistency-models was not checked, because "
+                  + workload
+                  + " has no transactions"));
+    }
+    Outcome worst =
+        Outcome.worstOf(checks.values().stream().map(ClusterResult::outcomeOf).toList());
     return new ClusterResult(
-        run, new LinkedHashMap<>(checks), rule.assess(Verdict.worstOf(verdicts), warnings));
+        run, new LinkedHashMap<>(checks), Assessment.of(worst, warnings).strict(strict));
   }
 
-  Verdict verdict() {
-    return assessment.verdict();
+  private static Outcome outcomeOf(Judgement check) {
+    return Outcome.valueOf(check.verdict().name());
   }
 
-  static String title(RunManifest manifest) {
+  /** Returns a line that names the workload, the number of nodes and the seed. */
+  public static String title(RunManifest manifest) {
     return manifest.workload()
         + " on "
         + TextFormats.count(manifest.nodes(), "node")
@@ -51,7 +79,8 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
         + manifest.seed();
   }
 
-  List<String> figures() {
+  /** Returns the lines with the statistics of the run. */
+  public List<String> figures() {
     RunStatistics all = run.statistics();
     String faults =
         all.faults().entrySet().stream()
@@ -101,38 +130,46 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
             : "; " + TextFormats.number(times.missing()) + " did not reach all nodes");
   }
 
-  void print(CommandOutput output) {
+  @Override
+  public void print(TextOutput output) {
     TextStyle style = output.style();
     figures().forEach(line -> output.line("  " + line));
     run.problems().forEach(problem -> output.line(style.bad("problem: ") + problem));
     checks.forEach(
         (name, found) -> {
-          Verdict verdict = VerdictRule.verdictOf(found.verdict());
-          output.line(name + ": " + Verdicts.text(style, verdict) + ": " + found.summary());
-          found.details().stream()
-              .filter(line -> !isAmongWarnings(name, line))
+          output.line(name + ": " + outcomeOf(found).toText(style) + ": " + found.summary());
+          // The warnings of a complete run follow below.
+          (run.problems().isEmpty() ? found.details() : detailsWithWarnings(name, found))
               .forEach(line -> output.line("  " + line));
         });
     assessment
-        .warnings()
+        .warningTexts()
         .forEach(
             warning -> output.line(style.unsure("warning: ") + WarningPrinter.escaped(warning)));
     assessment.reason().ifPresent(reason -> output.line(assessment.toText(style)));
-    if (verdict() != Verdict.HOLDS) {
+    if (assessment.outcome() != Outcome.HOLDS) {
       output.line(style.dim("Line numbers refer to " + run.folder().messages()));
     }
   }
 
-  /** Returns whether a line of a check's details only repeats a warning of the whole run. */
-  private boolean isAmongWarnings(String check, String line) {
-    return assessment.warnings().contains(line.replaceFirst("^warning:", check + ":"));
+  /**
+   * Returns the details of a check. For the messages, they end with the warnings, as in a
+   * validation.
+   */
+  private static List<String> detailsWithWarnings(String name, Judgement check) {
+    List<String> lines = new ArrayList<>(check.details());
+    if (name.equals(MESSAGES)) {
+      check.warnings().forEach(one -> lines.add("warning: " + WarningPrinter.escaped(one.text())));
+    }
+    return lines;
   }
 
-  ObjectNode document(CommandOutput output) {
+  @Override
+  public ObjectNode toJson() {
     RunManifest manifest = run.manifest();
     ObjectNode document =
         assessment
-            .addTo(output.document())
+            .addTo(MessageJson.MAPPER.createObjectNode())
             .put("workload", manifest.workload())
             .put("nodes", manifest.nodes())
             .put("seed", manifest.seed())
@@ -144,7 +181,7 @@ record ClusterResult(SavedRun run, Map<String, Judgement> checks, AssessedVerdic
                   .putObject(name)
                   .put("verdict", TextFormats.word(found.verdict()))
                   .put("summary", found.summary());
-          found.details().forEach(check.putArray("details")::add);
+          detailsWithWarnings(name, found).forEach(check.putArray("details")::add);
           found.offendingLines().forEach(check.putArray("lines")::add);
         });
     run.problems().forEach(document.putArray("problems")::add);
