@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.prove;
 import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 
 import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.prover.internal.request.ProofRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,8 +12,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code prove --infer}. */
 final class InferenceOptions {
-
-  private static final long DEFAULT_SECONDS = 600;
 
   @Option(
       names = "--infer",
@@ -35,7 +34,7 @@ final class InferenceOptions {
       description =
           "With --infer, stop work on a spec after N seconds; its result is then inconclusive"
               + " (default: "
-              + DEFAULT_SECONDS
+              + ProofRequest.DEFAULT_INFERENCE_SECONDS
               + ").")
   Optional<Long> budgetSeconds = Optional.empty();
 
@@ -47,7 +46,7 @@ final class InferenceOptions {
   }
 
   Duration budget() {
-    return Duration.ofSeconds(budgetSeconds.orElse(DEFAULT_SECONDS));
+    return Duration.ofSeconds(budgetSeconds.orElse(ProofRequest.DEFAULT_INFERENCE_SECONDS));
   }
 
   /** Returns the folder for the proof module, and throws if it cannot be written. */

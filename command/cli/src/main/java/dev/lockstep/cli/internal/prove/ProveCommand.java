@@ -2,8 +2,10 @@ package dev.lockstep.cli.internal.prove;
 
 import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 import static dev.lockstep.cli.internal.option.OptionChecks.requireJobCount;
+import static dev.lockstep.prover.internal.request.ProofRequest.MAX_EFFORT;
+import static dev.lockstep.prover.internal.request.ProofRequest.MAX_OPEN_OBLIGATIONS;
+import static dev.lockstep.prover.internal.request.ProofRequest.MAX_SEED;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Breakable;
 import dev.lockstep.catalog.Catalog;
@@ -16,29 +18,33 @@ import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferenceRun;
-import dev.lockstep.prover.internal.run.ObligationRunner;
-import dev.lockstep.prover.internal.run.ProofResult;
-import dev.lockstep.prover.internal.run.ProofRun;
+import dev.lockstep.prover.internal.request.ProofRequest;
+import dev.lockstep.prover.internal.request.ProofResult;
+import dev.lockstep.prover.internal.request.Prover;
+import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.prover.internal.run.ProofStatements;
 import dev.lockstep.prover.internal.run.ScriptFiles;
-import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.solver.SolverException;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.tlc.internal.term.Term;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -69,11 +75,6 @@ import picocli.CommandLine.Parameters;
       "  lockstep prove paxos --emit obligations"
     })
 public final class ProveCommand implements Callable<Integer> {
-  private static final int MAX_OPEN_OBLIGATIONS = 3;
-  private static final int MAX_EFFORT = 12;
-  private static final String PARTLY_PROVED =
-      "theorems of the module were left out; --invariant asks only for the invariants that it"
-          + " names";
 
   @Mixin CommandOutput output;
 
@@ -112,7 +113,7 @@ public final class ProveCommand implements Callable<Integer> {
       description =
           "The number of rounds of attempts for each proof obligation. Each round doubles the"
               + " solver's limits (default: ${DEFAULT-VALUE}).")
-  int effort = 2;
+  int effort = ProofRequest.DEFAULT_EFFORT;
 
   @Option(
       names = "--seed",
@@ -141,114 +142,61 @@ public final class ProveCommand implements Callable<Integer> {
           "The number of solvers that run at the same time (default: one for each processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
-  private final Map<String, ProofResult> results = new LinkedHashMap<>();
-
-  /** The completion of the proof that {@code --invariant} asks for, which is the only proof. */
-  private Optional<ProofCompletion> completion = Optional.empty();
+  private final List<ProofResult> results = new ArrayList<>();
 
   @Override
   public Integer call() throws InputException, IOException, SpecException {
     checkOptions();
     Optional<SpecSource> spec = specOptions.sourceWithOptionalConfig();
-    try (GracefulStop interruption = GracefulStop.watch();
-        SmtSolver solver = solver()) {
-      ObligationRunner solving =
-          new ObligationRunner(
-              solver, effort, seed, jobs, all ? Integer.MAX_VALUE : MAX_OPEN_OBLIGATIONS);
-      if (inference.infer) {
-        return infer(spec, solving, interruption);
-      }
+    try (GracefulStop interruption = GracefulStop.watch()) {
       if (spec.isPresent()) {
         prove(
             spec.get().module(),
             ProofSource.of(spec.get()).withInvariants(invariants),
-            solving,
             interruption);
       } else {
         Catalog catalog = Catalog.load();
         for (Protocol protocol : chosen(catalog)) {
           try (SpecFiles files = catalog.extract(protocol)) {
-            prove(protocol.name(), ProofSource.of(files), solving, interruption);
-            Optional<ProofSource> onWire = ProofSource.onWire(files);
-            if (onWire.isPresent()) {
-              prove(onWire.get().spec().module(), onWire.get(), solving, interruption);
-            }
+            proveProtocol(files, interruption);
           }
         }
       }
-    } catch (SolverException e) {
-      throw InputException.from(e);
     }
-    Verdict verdict =
-        Verdict.worstOf(results.values().stream().map(proof -> assess(proof).verdict()).toList());
+    List<Outcome> outcomes = results.stream().map(one -> one.assessment().outcome()).toList();
+    Verdict verdict = Verdicts.of(Outcome.worstOf(outcomes));
     if (output.isJson()) {
       ObjectNode document = output.document(verdict).put("seed", seed).put("effort", effort);
-      ArrayNode proofs = document.putArray("proofs");
-      results.forEach(
-          (name, result) ->
-              ProveJson.put(proofs.addObject().put("name", name), result, assess(result)));
-      completion.ifPresent(one -> ProveJson.put((ObjectNode) proofs.get(0), one));
+      results.stream().map(ProofResult::toJson).forEach(document.putArray("proofs")::add);
       output.print(document);
-    } else if (results.size() > 1) {
+    } else if (results.size() > 1 && !inference.infer) {
       output.line("");
       output.line(
-          results.values().stream()
-                  .filter(result -> assess(result).verdict() == Verdict.HOLDS)
-                  .count()
-              + " of "
-              + results.size()
-              + " proved");
+          Collections.frequency(outcomes, Outcome.HOLDS) + " of " + results.size() + " proved");
     }
-    return results.values().stream().anyMatch(result -> result.disagreement().isPresent())
+    return results.stream().anyMatch(result -> result.disagreement().isPresent())
         ? ExitCode.INTERNAL_ERROR
         : verdict.exitCode();
   }
 
-  private int infer(Optional<SpecSource> spec, ObligationRunner solving, GracefulStop interruption)
+  private void proveProtocol(SpecFiles files, GracefulStop interruption)
       throws InputException, IOException, SpecException {
-    InferredProofs proofs =
-        new InferredProofs(output, rule, inference, solving, inference.folder(specOptions.spec));
-    if (spec.isPresent()) {
-      infer(proofs, spec.get().module(), ProofSource.of(spec.get()), interruption);
-    } else {
-      Catalog catalog = Catalog.load();
-      for (Protocol protocol : names.stream().map(catalog::protocol).distinct().toList()) {
-        try (SpecFiles files = catalog.extract(protocol)) {
-          infer(proofs, protocol.name(), InferenceRun.sourceOf(files, invariants), interruption);
-        }
-      }
+    String name = files.protocol().name();
+    if (inference.infer) {
+      prove(name, InferenceRun.sourceOf(files, invariants), interruption);
+      return;
     }
-    return proofs.finish();
-  }
-
-  private void infer(
-      InferredProofs proofs, String name, ProofSource source, GracefulStop interruption)
-      throws InputException, IOException, SpecException {
-    try {
-      proofs
-          .infer(name, source.withInvariants(invariants), interruption)
-          .ifPresent(checked -> emit(checked.module(), checked.result()));
-    } catch (TranslationException refusal) {
-      throw toInputException(source, refusal);
+    prove(name, ProofSource.of(files), interruption);
+    Optional<ProofSource> onWire = ProofSource.onWire(files);
+    if (onWire.isPresent()) {
+      prove(onWire.get().spec().module(), onWire.get(), interruption);
     }
-  }
-
-  private AssessedVerdict assess(ProofResult result) {
-    return result.partlyProved()
-        ? partlyProved(result)
-        : rule.assess(result.verdict(), result.warnings());
-  }
-
-  static AssessedVerdict partlyProved(ProofResult result) {
-    return new AssessedVerdict(result.verdict(), Optional.of(PARTLY_PROVED), result.warnings());
   }
 
   private void checkOptions() throws InputException {
     requireJobCount("--jobs", jobs);
     rejectIf(effort < 1 || effort > MAX_EFFORT, "--effort must be from 1 to " + MAX_EFFORT);
-    if (seed < 0 || seed > Integer.MAX_VALUE - MAX_EFFORT) {
-      throw InputException.of("--seed must be from 0 to " + (Integer.MAX_VALUE - MAX_EFFORT));
-    }
+    rejectIf(seed < 0 || seed > MAX_SEED, "--seed must be from 0 to " + MAX_SEED);
     rejectIf(specOptions.isGiven() && !names.isEmpty(), "a PROTOCOL and --spec exclude each other");
     inference.check();
     rejectIf(
@@ -260,13 +208,6 @@ public final class ProveCommand implements Callable<Integer> {
     if (emit.isPresent() && Files.isRegularFile(emit.get())) {
       throw InputException.in(emit.get(), "--emit needs a directory, but this is a file");
     }
-  }
-
-  private SmtSolver solver() {
-    return solverCommand
-        .map(ProveCommand::words)
-        .map(SmtSolver::command)
-        .orElseGet(SmtSolver::bundled);
   }
 
   /** Splits a command into words, unless it is the path of a file, which may contain spaces. */
@@ -285,7 +226,7 @@ public final class ProveCommand implements Callable<Integer> {
       throw InputException.of("no protocol has a proof").hint("Name one of your own with --spec.");
     }
     for (Protocol protocol : protocols) {
-      if (!catalog.hasProof(protocol)) {
+      if (!inference.infer && !catalog.hasProof(protocol)) {
         throw InputException.of(
                 "%s has no proof: there is no %s.tla"
                     .formatted(protocol.name(), protocol.proofModule()))
@@ -295,39 +236,57 @@ public final class ProveCommand implements Callable<Integer> {
     return protocols;
   }
 
-  private void prove(
-      String name, ProofSource source, ObligationRunner solving, GracefulStop interruption)
+  private void prove(String name, ProofSource source, GracefulStop interruption)
       throws InputException, SpecException {
+    ProofRequest.Builder request =
+        ProofRequest.builder(source)
+            .name(name)
+            .strict(rule.isStrict())
+            .effort(effort)
+            .seed(seed)
+            .jobs(jobs)
+            .triesAll(all)
+            .inferenceBudget(inference.budget());
+    solverCommand.map(ProveCommand::words).ifPresent(request::solver);
+    Optional<Path> folder =
+        inference.infer ? Optional.of(inference.folder(specOptions.spec)) : Optional.empty();
+    if (folder.isPresent()) {
+      request.inferFor(folder.get());
+      output.phases().end();
+    }
     ProofResult result;
-    boolean searches;
     try (ProgressLine progress = output.progress()) {
-      ProofRun.Listener listener =
-          (task, done, total) -> progress.show(done, total, name + ": " + task);
-      ProofRun run = new ProofRun(source, solving, listener);
-      interruption.onStopRequested(run::stop);
-      result = run.result();
-      searches = ProofCompletion.isWorthTrying(source, result) && !interruption.isStopRequested();
-      if (searches) {
-        completion = ProofCompletion.search(source, result, solving, listener, interruption);
-        result = completion.map(ProofCompletion::proof).orElse(result);
-      }
+      result =
+          Prover.prove(
+              request.build(),
+              (task, done, total) -> progress.show(done, total, name + ": " + task),
+              interruption::onStopRequested);
     } catch (TranslationException refusal) {
       throw toInputException(source, refusal);
+    } catch (SolverException e) {
+      throw InputException.from(e);
     }
+    Optional<InferenceResult.Checked> inferred = result.inferredModule();
+    String module = inferred.map(InferenceResult.Checked::module).orElse(source.spec().module());
+    if (inferred.isPresent()) {
+      Path file = folder.orElseThrow().resolve(module + ".tla");
+      result =
+          output.save(file, () -> write(file, inferred.get().text()))
+              ? result.savedAs(file)
+              : result;
+    }
+    show(result);
+    results.add(result);
+    result.findings().ifPresent(found -> emit(module, found));
+  }
+
+  private void show(ProofResult result) {
     if (!output.isJson()) {
       if (!results.isEmpty()) {
         output.line("");
       }
-      ProveText text = new ProveText(output);
-      text.show(
-          name,
-          result,
-          assess(result),
-          seed,
-          completion.map(ProofCompletion::elapsed).orElse(result.elapsed()));
-      if (searches) {
-        text.showCompletion(completion);
-      }
+      result.print(output);
+      output.out().flush();
     }
     if (result.disagreement().isPresent()) {
       output.note(
@@ -336,11 +295,22 @@ public final class ProveCommand implements Callable<Integer> {
                   result.disagreement().get().claim(),
                   solverCommand.isPresent() ? " or of the solver" : ""));
     }
-    results.put(name, result);
-    emit(source.spec().module(), result);
   }
 
-  private void emit(String module, ProofResult result) {
+  /** Creates a file, unless it already has this text. It fails instead of replacing a file. */
+  private static void write(Path file, String text) throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && Files.readString(file).equals(text)) {
+      return;
+    }
+    Path partial = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
+    try {
+      Files.move(Files.writeString(partial, text), file);
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+  }
+
+  private void emit(String module, ProofFindings result) {
     if (emit.isPresent()) {
       Path directory = emit.get().resolve(module);
       output.save(directory, () -> ScriptFiles.write(result.outcomes(), directory));
@@ -360,9 +330,6 @@ public final class ProveCommand implements Callable<Integer> {
   private static InputException toInputException(ProofSource source, TranslationException refusal) {
     Term.Place place = refusal.place();
     return InputException.at(
-        source.file(place.module()).toString(),
-        place.line(),
-        place.column(),
-        String.valueOf(refusal.getMessage()).substring((place + ": ").length()));
+        source.file(place.module()).toString(), place.line(), place.column(), refusal.problem());
   }
 }

@@ -87,8 +87,14 @@ final class ProofScopeTest {
             Exceed(n) == x' \\in Above(n)
             """;
 
-    prove(body + "Step == " + step, "INIT Init NEXT Step CONSTANT " + entries, "--invariant", "Inv")
-        .assertSucceeded()
+    CommandRun run =
+        prove(
+            body + "Step == " + step,
+            "INIT Init NEXT Step CONSTANT " + entries,
+            "--invariant",
+            "Inv");
+
+    (covered ? run.assertSucceeded() : run.assertInconclusive())
         .contains(covered ? "My  proved (" : "proved for the module as written, not as configured");
   }
 
@@ -212,7 +218,7 @@ final class ProofScopeTest {
       run.assertSucceeded();
       // TLC also checks the state after the last step, in which q is longer than the bound.
       prove(folder.resolve("My.tla"), "--invariant", "TypeOK")
-          .assertSucceeded()
+          .assertInconclusive()
           .contains("not as configured");
     } else {
       run.assertInconclusive().contains("The configuration replaces Seq");
@@ -415,8 +421,9 @@ final class ProofScopeTest {
             """;
 
     prove(body, "INIT Init NEXT Step INVARIANT Inv", "--infer")
-        .assertSucceeded()
+        .assertInconclusive()
         .contains(
+            "partly proved",
             "spec: Init /\\ [][Step]_<<x>> of the module My\n",
             "the goal is the invariants of the configuration");
   }

@@ -70,7 +70,7 @@ final class ProveTlapsModulesTest {
     "Both <- Jump, 3, but Equal is false for the spec that the configuration describes",
     "Step <- [My] Jump, 3, but Equal is false for the spec that the configuration describes",
     "Spec <- Jumps, 3, 'replaces Spec, and the proof covers only the original'",
-    "Step <- Rest, 0, 'My  proved for the module as written, not as configured ('"
+    "Step <- Rest, 3, 'My  partly proved for the module as written, not as configured ('"
   })
   void a_theorem_is_not_plainly_proved_if_the_configuration_changes_the_spec(
       String replacement, int exitCode, String message) throws IOException {
@@ -106,9 +106,9 @@ final class ProveTlapsModulesTest {
                 LEMMA Invalid == Equal => Safe
                 THEOREM Init /\\ [][Next]_vars => [](TypeOK /\\ Equal /\\ Natural /\\ Safe)
                 """)
-        .assertSucceeded()
+        .assertInconclusive()
         .contains(
-            "My  proved, with 1 lemma only for reachable states (",
+            "My  partly proved, with 1 lemma only for reachable states (",
             "The lemma at My.tla:12:1 is not proved as stated")
         .doesNotContain("Valid");
   }
@@ -285,7 +285,7 @@ final class ProveTlapsModulesTest {
             LEMMA TypeOK => Zero
             THEOREM a = 0 /\\ [][a' = a]_a => [](TypeOK /\\ Zero)
             """)
-        .assertSucceeded()
+        .assertInconclusive()
         .contains("only for reachable states");
   }
 

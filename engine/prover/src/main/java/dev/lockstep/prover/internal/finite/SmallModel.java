@@ -1,9 +1,11 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofObligations;
+import dev.lockstep.prover.internal.proof.ProofWarning;
 import dev.lockstep.prover.internal.proof.Theorem;
 import dev.lockstep.prover.internal.proof.TransitionSystem;
 import dev.lockstep.prover.internal.smt.Logic;
@@ -52,7 +54,7 @@ public final class SmallModel {
   private final ConstantSearch constants;
   private final List<KindGuess> guesses;
   private final Set<KindGuess> contradicted = new LinkedHashSet<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Diagnostic> warnings = new LinkedHashSet<>();
   private final List<String> otherConstants;
   private final List<Replacement> replacements;
   private final Set<TheoremGroup> checkedWithReplacements = new HashSet<>();
@@ -123,7 +125,7 @@ public final class SmallModel {
    * Returns warnings about the parts of the configuration and of the theorems that were not
    * checked.
    */
-  public List<String> warnings() {
+  public List<Diagnostic> warnings() {
     return List.copyOf(warnings);
   }
 
@@ -239,6 +241,17 @@ public final class SmallModel {
       }
     }
     return Optional.empty();
+  }
+
+  /** Searches the model of {@link #modelChecks} for a run that violates one of the given claims. */
+  public Optional<ProofCounterexample> violationOf(List<Claim> claims) throws InterruptedException {
+    if (claims.isEmpty()) {
+      return Optional.empty();
+    }
+    TheoremGroup group = TheoremGroup.of(proof).getFirst();
+    SmallModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
+    return new TheoremCrossCheck(group.withClaims(claims), seed, warnings::add)
+        .violationIn(smaller(config, group).orElse(config));
   }
 
   private Optional<ProofCounterexample> violationWithReplacements(
@@ -544,12 +557,13 @@ public final class SmallModel {
     // theorems.
     if (contradicted.isEmpty() && (failure.isPresent() || group.premises().isEmpty())) {
       warnings.add(
-          "The small model does not use the configuration's values: "
-              + failure
-                  .map(e -> String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "))
-                  .orElse(
-                      "they break an assumption or the condition of a CHOOSE, or have no initial"
-                          + " state."));
+          ProofWarning.UNUSED_VALUES.with(
+              "The small model does not use the configuration's values: "
+                  + failure
+                      .map(e -> String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "))
+                      .orElse(
+                          "they break an assumption or the condition of a CHOOSE, or have no"
+                              + " initial state.")));
     }
     return answer.get();
   }

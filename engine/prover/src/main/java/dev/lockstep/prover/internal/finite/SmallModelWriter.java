@@ -93,7 +93,7 @@ final class SmallModelWriter {
                   name(except.old()),
                   parts.getLast());
       case Term.Binder binder -> binder(binder, parts);
-      case Term.Unsupported(String construct, Place place) ->
+      case Term.Unsupported(String construct, Place place, boolean ignored) ->
           throw new TranslationException(place, construct + " is not supported in proofs.");
     };
   }

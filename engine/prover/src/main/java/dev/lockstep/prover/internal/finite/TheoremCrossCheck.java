@@ -1,6 +1,8 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.prover.internal.proof.ProofWarning;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.SpecException;
@@ -36,9 +38,9 @@ final class TheoremCrossCheck {
 
   private final TheoremGroup group;
   private final long seed;
-  private final Consumer<String> warnings;
+  private final Consumer<Diagnostic> warnings;
 
-  TheoremCrossCheck(TheoremGroup group, long seed, Consumer<String> warnings) {
+  TheoremCrossCheck(TheoremGroup group, long seed, Consumer<Diagnostic> warnings) {
     this.group = group;
     this.seed = seed;
     this.warnings = warnings;
@@ -69,10 +71,11 @@ final class TheoremCrossCheck {
       List<String> unchecked =
           names(group.claims()).stream().filter(name -> !checked.contains(name)).toList();
       warnings.accept(
-          "%s could not be model checked: %s"
-              .formatted(
-                  unchecked.isEmpty() ? "Some steps" : String.join(", ", unchecked),
-                  readable(attempt.errors().getFirst())));
+          ProofWarning.INCOMPLETE_CROSS_CHECK.with(
+              "%s could not be model checked: %s"
+                  .formatted(
+                      unchecked.isEmpty() ? "Some steps" : String.join(", ", unchecked),
+                      readable(attempt.errors().getFirst()))));
     }
     return attempt.check();
   }

@@ -13,7 +13,7 @@ import dev.lockstep.prover.internal.lemma.Vocabulary;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.run.ObligationRunner;
-import dev.lockstep.prover.internal.run.ProofResult;
+import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.prover.internal.translation.TermSyntax;
@@ -170,7 +170,7 @@ final class Inference {
       selection.admit(reachable.all());
       boolean quick = !rich;
       while (selection.strengthen().isEmpty()) {
-        ProofResult result = check(invariant, quick);
+        ProofFindings result = check(invariant, quick);
         if (isStopped.getAsBoolean()
             || result.open().isEmpty()
             || isViolatedInModel()
@@ -316,7 +316,7 @@ final class Inference {
     return new ProofCounterexample(claim, from.instance().constants(), states);
   }
 
-  private ProofResult check(CandidateInvariant invariant, boolean quick) throws SpecException {
+  private ProofFindings check(CandidateInvariant invariant, boolean quick) throws SpecException {
     show(invariant, Optional.empty());
     InferenceResult.Checked checked = checker.check(moduleOf(invariant), quick);
     report.setChecked(checked);
@@ -331,24 +331,22 @@ final class Inference {
    * Returns whether the proof needs a finite set, although no assumption says that any set is
    * finite.
    */
-  private boolean lacksFiniteness(ProofResult result) {
+  private boolean lacksFiniteness(ProofFindings result) {
     Predicate<Term> isFiniteness = term -> TermSyntax.is(term, Operator.IS_FINITE_SET);
     return assumptions.stream().noneMatch(one -> TermSyntax.mentions(one.formula(), isFiniteness))
         && result.open().stream()
-            .map(ProofResult.Open::obligation)
-            .anyMatch(
-                one ->
-                    one.kind() == Obligation.Kind.DEFINED && one.title().contains("IsFiniteSet"));
+            .map(ProofFindings.Open::obligation)
+            .anyMatch(Obligation::isFiniteness);
   }
 
   /** Learns from a failed check, and returns whether another attempt may succeed. */
   private boolean learn(
-      ProofResult result,
+      ProofFindings result,
       CandidateInvariant invariant,
       ObstacleSearch obstacles,
       LemmaSelection selection) {
     ProofModule checked = moduleOf(invariant);
-    for (ProofResult.Open open : result.open()) {
+    for (ProofFindings.Open open : result.open()) {
       List<State> step = open.counterexample().map(this::states).orElse(List.of());
       if (!step.isEmpty()) {
         selection.admit(reachable.explore(step.getFirst().instance(), STEPS_OF_ONE_INSTANCE));

@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.infer;
 
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
+import dev.lockstep.prover.internal.run.ProofReason;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,13 +65,21 @@ final class InferenceReport {
   }
 
   /** Returns the result. Only the prover's verdict on the written module can make it hold. */
-  synchronized InferenceResult result(Duration elapsed) {
+  synchronized InferenceResult result(Duration elapsed, Optional<ProofReason> stop) {
     boolean proved = checked.filter(one -> one.result().verdict() == Verdict.HOLDS).isPresent();
     Verdict verdict =
         violation.isPresent() ? Verdict.VIOLATED : proved ? Verdict.HOLDS : Verdict.INCONCLUSIVE;
     List<String> doubts = verdict == Verdict.INCONCLUSIVE ? notesIfInconclusive : List.of();
+    Optional<ProofReason> ofCheck = checked.flatMap(one -> one.result().reason());
+    ProofReason reason =
+        ofCheck
+            .filter(ProofReason::isPartlyProved)
+            .or(() -> stop)
+            .or(() -> ofCheck)
+            .orElse(ProofReason.NO_INFERRED_PROOF);
     return new InferenceResult(
         verdict,
+        verdict == Verdict.INCONCLUSIVE ? Optional.of(reason) : Optional.empty(),
         goals,
         lemmas,
         checked,

@@ -1,7 +1,8 @@
 package dev.lockstep.prover.internal.infer;
 
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
-import dev.lockstep.prover.internal.run.ProofResult;
+import dev.lockstep.prover.internal.run.ProofFindings;
+import dev.lockstep.prover.internal.run.ProofReason;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 /**
  * The result of an inference.
  *
+ * @param reason the reason for an inconclusive verdict
  * @param goals the names of the properties that were asked for
  * @param lemmas the type invariant and the lemmas. Unless the verdict is that they hold, they were
  *     only tested
@@ -20,6 +22,7 @@ import java.util.Optional;
  */
 public record InferenceResult(
     Verdict verdict,
+    Optional<ProofReason> reason,
     List<String> goals,
     List<InferredLemma> lemmas,
     Optional<Checked> checked,
@@ -29,5 +32,5 @@ public record InferenceResult(
     Duration elapsed) {
 
   /** A proof module, with the prover's result for exactly this text. */
-  public record Checked(String module, String text, ProofResult result) {}
+  public record Checked(String module, String text, ProofFindings result) {}
 }

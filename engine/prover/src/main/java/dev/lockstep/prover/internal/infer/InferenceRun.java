@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.infer;
 
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.prover.internal.run.ObligationRunner;
+import dev.lockstep.prover.internal.run.ProofReason;
 import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.prover.internal.run.ProverThreadPool;
@@ -93,14 +94,17 @@ public final class InferenceRun {
     try (scratch;
         ProverThreadPool worker = new ProverThreadPool(1)) {
       worker.execute(task);
+      Optional<ProofReason> stop = Optional.empty();
       try {
         if (!finishesWithin(budget)) {
           report.note("The time budget ran out. Raise --budget-seconds, or try another --seed.");
+          stop = Optional.of(ProofReason.TIME_BUDGET);
         }
       } catch (CancellationException | InterruptedException e) {
         report.note("The prover was interrupted.");
+        stop = Optional.of(ProofReason.INTERRUPTED);
       }
-      InferenceResult result = report.result(Duration.ofNanos(System.nanoTime() - start));
+      InferenceResult result = report.result(Duration.ofNanos(System.nanoTime() - start), stop);
       stop();
       return result;
     }

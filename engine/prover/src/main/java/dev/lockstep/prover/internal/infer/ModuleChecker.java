@@ -2,7 +2,7 @@ package dev.lockstep.prover.internal.infer;
 
 import dev.lockstep.prover.internal.run.InferenceOrigin;
 import dev.lockstep.prover.internal.run.ObligationRunner;
-import dev.lockstep.prover.internal.run.ProofResult;
+import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.prover.internal.run.ProofRun;
 import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.tlc.SpecException;
@@ -91,7 +91,7 @@ final class ModuleChecker {
             solving.solver(), quick ? 1 : solving.effort(), solving.seed(), solving.jobs(), 1);
     InferenceOrigin origin =
         new InferenceOrigin(base.spec().module(), module.goal().spec(), sourceOf(module.goal()));
-    ProofResult result = new ProofRun(source, runner, listener).ofInferredProof(origin).result();
+    ProofFindings result = new ProofRun(source, runner, listener).ofInferredProof(origin).result();
     return new InferenceResult.Checked(name, module.text(name), result);
   }
 

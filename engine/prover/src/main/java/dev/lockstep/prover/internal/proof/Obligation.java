@@ -17,9 +17,21 @@ import java.util.stream.Stream;
  *     that an expression is well-defined, the condition that this requires. Otherwise empty
  * @param place the source location of the action, the lemma's conclusion or the expression that the
  *     obligation is about
+ * @param isFiniteness whether the goal is that a set is finite, as its cardinality requires
  */
 public record Obligation(
-    Kind kind, String subject, String detail, Place place, Hypotheses hypotheses, Expr goal) {
+    Kind kind,
+    String subject,
+    String detail,
+    Place place,
+    Hypotheses hypotheses,
+    Expr goal,
+    boolean isFiniteness) {
+
+  public Obligation(
+      Kind kind, String subject, String detail, Place place, Hypotheses hypotheses, Expr goal) {
+    this(kind, subject, detail, place, hypotheses, goal, false);
+  }
 
   /**
    * The kinds of obligation: definedness of an expression, truth in the initial states, a lemma, or
@@ -83,7 +95,8 @@ public record Obligation(
             old.others(),
             instances,
             lemmas),
-        goal);
+        goal,
+        isFiniteness);
   }
 
   /** Returns a copy of this obligation in which the given invariants are marked as lemmas. */

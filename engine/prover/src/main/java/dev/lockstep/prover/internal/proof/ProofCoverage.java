@@ -1,14 +1,18 @@
 package dev.lockstep.prover.internal.proof;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.internal.FixedChoices;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -34,7 +38,7 @@ public final class ProofCoverage {
   }
 
   /** Returns a warning for each check in the configuration that the theorems do not cover. */
-  public List<String> omittedRequests(Configuration config) {
+  public List<Diagnostic> omittedRequests(Configuration config) {
     List<String> omitted = new ArrayList<>();
     for (String name : config.names(Configuration.INVARIANT)) {
       omission(name, formula -> parts(Claim.Kind.ALWAYS, formula))
@@ -49,10 +53,56 @@ public final class ProofCoverage {
         omitted.add(keyword + " " + name + " of the configuration is not checked.");
       }
     }
-    otherSpec(config, "SPECIFICATION", this::isProvedSpec, omitted);
-    otherSpec(config, "INIT", init -> isStronger(List.of(init), spec.init()), omitted);
-    otherSpec(config, "NEXT", next -> isStronger(List.of(next), List.of(spec.next())), omitted);
-    return omitted;
+    List<String> specs = new ArrayList<>();
+    otherSpec(config, "SPECIFICATION", this::isProvedSpec, specs);
+    otherSpec(config, "INIT", init -> isStronger(List.of(init), spec.init()), specs);
+    otherSpec(config, "NEXT", next -> isStronger(List.of(next), List.of(spec.next())), specs);
+    return Stream.concat(
+            omitted.stream().map(ProofWarning.UNPROVED_PROPERTY::with),
+            specs.stream().map(ProofWarning.OTHER_SPEC::with))
+        .toList();
+  }
+
+  /** Returns the safety conjuncts of the configuration's properties that no theorem states. */
+  public List<Claim> omittedSafetyClaims(Configuration config) {
+    List<Claim> claims = new ArrayList<>();
+    for (String name : config.names(Configuration.INVARIANT)) {
+      body(name).ifPresent(formula -> addOmitted(name, parts(Claim.Kind.ALWAYS, formula), claims));
+    }
+    for (String name : config.names(Configuration.PROPERTY)) {
+      body(name).ifPresent(formula -> addOmitted(name, partsOfProperty(formula), claims));
+    }
+    return claims;
+  }
+
+  private void addOmitted(String name, Stream<Part> parts, List<Claim> claims) {
+    parts
+        .filter(
+            part ->
+                !TermSyntax.isTemporal(part.formula()) && !isStated(List.of(part), theorem -> true))
+        .forEach(part -> claims.add(new Claim(name, part.kind(), part.formula(), false)));
+  }
+
+  /** Returns a warning for each of the {@link FixedChoices} that the proof depends on. */
+  public List<Diagnostic> fixedChoices() {
+    Map<String, Diagnostic> found = new LinkedHashMap<>();
+    Predicate<Term> collect =
+        part -> {
+          if (part instanceof Term.Call call) {
+            String name = call.definition().name().replaceFirst(".*!", "");
+            if (FixedChoices.contains(call.definition().body().place().module(), name)) {
+              found.putIfAbsent(
+                  name,
+                  ProofWarning.FIXED_CHOICE.with(
+                      FixedChoices.warning(name, call.place().module(), call.place().line())));
+            }
+          }
+          return false;
+        };
+    var unused =
+        Stream.concat(proof.module().assumptions().stream(), proof.module().theorems().stream())
+            .anyMatch(one -> TermSyntax.mentions(one.formula(), collect));
+    return List.copyOf(found.values());
   }
 
   private void otherSpec(

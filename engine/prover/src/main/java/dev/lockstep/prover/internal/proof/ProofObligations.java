@@ -346,7 +346,8 @@ public final class ProofObligations {
                     one.description(),
                     one.place(),
                     hypotheses,
-                    one.formula())));
+                    one.formula(),
+                    one.isFiniteness())));
   }
 
   private Hypotheses hypotheses(Expr assumed, String subject, List<Invariant> usable) {

@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.catalog.ProofSummary;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ModelWitness;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
@@ -9,14 +10,16 @@ import dev.lockstep.prover.internal.finite.SpecChanges;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofCoverage;
+import dev.lockstep.prover.internal.proof.ProofWarning;
 import dev.lockstep.prover.internal.run.InferenceOrigin.Goal;
-import dev.lockstep.prover.internal.run.ProofRequest.Translated;
+import dev.lockstep.prover.internal.run.RequestedProof.Translated;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.tactic.ObligationOutcome;
 import dev.lockstep.prover.internal.translation.Contracts;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.term.ModuleTree;
@@ -57,7 +60,7 @@ public final class ProofRun {
   private final List<String> assumptions = new CopyOnWriteArrayList<>();
   private final List<ObligationOutcome> outcomes = new CopyOnWriteArrayList<>();
   private final List<ModelCheckResult> modelChecks = new CopyOnWriteArrayList<>();
-  private final List<String> warnings = new CopyOnWriteArrayList<>();
+  private final List<Diagnostic> warnings = new CopyOnWriteArrayList<>();
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final IdentityHashMap<Obligation, ProofCounterexample> refuted = new IdentityHashMap<>();
   private volatile String module = "";
@@ -69,6 +72,7 @@ public final class ProofRun {
   private volatile List<OmittedTheorem> leftOut = List.of();
   private volatile Optional<InferenceOrigin> origin = Optional.empty();
   private volatile int total;
+  private volatile ProofReason reason = ProofReason.OPEN_OBLIGATIONS;
   private volatile Optional<ProofCounterexample> violation = Optional.empty();
 
   private final boolean useContracts;
@@ -108,9 +112,9 @@ public final class ProofRun {
    * Checks the proof. This method may be called only once. It throws {@code TranslationException}
    * if the proof cannot be translated, and {@code SolverException} if the solver fails.
    */
-  public ProofResult result() throws SpecException {
+  public ProofFindings result() throws SpecException {
     long start = System.nanoTime();
-    ProofResult first;
+    ProofFindings first;
     try {
       first = attempt(start, List.of());
     } catch (TranslationException refusal) {
@@ -135,7 +139,7 @@ public final class ProofRun {
    * Repeats the proof of a user's module without its contracts, because a definition may have the
    * name of a contract by chance. The result is empty if that is not possible.
    */
-  private Optional<ProofResult> withoutContracts(long start, String reason) throws SpecException {
+  private Optional<ProofFindings> withoutContracts(long start, String why) throws SpecException {
     ProofRun run = new ProofRun(source, solving, listener, /* useContracts= */ false);
     run.origin = origin;
     repetition = Optional.of(run);
@@ -147,30 +151,29 @@ public final class ProofRun {
           run.attempt(
               start,
               List.of(
-                  "The definitions that are named like contracts are not used as such: "
-                      + reason)));
+                  "The definitions that are named like contracts are not used as such: " + why)));
     } catch (TranslationException needsContracts) {
       return Optional.empty();
     }
   }
 
-  private ProofResult attempt(long start, List<String> lastNotes) throws SpecException {
+  private ProofFindings attempt(long start, List<String> lastNotes) throws SpecException {
     Verdict verdict = Verdict.INCONCLUSIVE;
+    ProofReason cause = ProofReason.INTERRUPTED;
     try (ProverThreadPool worker = new ProverThreadPool(1)) {
       worker.execute(task);
       verdict = ProverThreadPool.await(task);
+      cause = reason;
     } catch (CancellationException | InterruptedException e) {
       stopped = true;
       notes.add("The prover was interrupted.");
     }
     notes.addAll(lastNotes);
-    boolean partlyProved =
-        verdict == Verdict.HOLDS
-            && leftOut.stream().anyMatch(one -> one.cause() == OmittedTheorem.Cause.UNSUPPORTED);
+
     List<ObligationOutcome> tried = List.copyOf(outcomes);
     synchronized (refuted) {
-      return new ProofResult(
-          partlyProved ? Verdict.INCONCLUSIVE : verdict,
+      return new ProofFindings(
+          verdict,
           module,
           specification,
           List.copyOf(theorems),
@@ -180,11 +183,11 @@ public final class ProofRun {
           reachableOnly,
           replaced,
           leftOut,
-          partlyProved,
+          verdict == Verdict.INCONCLUSIVE ? Optional.of(cause) : Optional.empty(),
           total,
           tried,
           open(tried).stream()
-              .map(one -> new ProofResult.Open(one, Optional.ofNullable(refuted.get(one))))
+              .map(one -> new ProofFindings.Open(one, Optional.ofNullable(refuted.get(one))))
               .toList(),
           verdict == Verdict.VIOLATED ? violation : Optional.empty(),
           List.copyOf(modelChecks),
@@ -199,7 +202,7 @@ public final class ProofRun {
     Configuration config = Configuration.of(source.spec());
     ModuleTree tree = source.module();
     mayIgnoreContracts = source.protocolSpec().isEmpty() && Contracts.areDeclaredIn(tree);
-    ProofRequest request = new ProofRequest(source, tree, config, useContracts);
+    RequestedProof request = new RequestedProof(source, tree, config, useContracts);
     Translated plain = request.plain();
     describe(request, plain, config);
     total = plain.obligations().all().size();
@@ -237,7 +240,7 @@ public final class ProofRun {
     replaced.forEach(label -> warnings.add(replacementWarning(label, config)));
     if (verdict == Verdict.VIOLATED && isAboutConfiguredSpec() && !replaced.isEmpty()) {
       notes.add(changes.explanation(violation.orElseThrow()));
-      return Verdict.INCONCLUSIVE;
+      return inconclusive(ProofReason.OTHER_SPEC);
     }
     if (verdict == Verdict.VIOLATED) {
       changes.ignoredBoundsNote().ifPresent(notes::add);
@@ -246,7 +249,7 @@ public final class ProofRun {
       return verdict;
     }
     if (!acceptsReplacements(model, changes)) {
-      return Verdict.INCONCLUSIVE;
+      return inconclusive(ProofReason.OTHER_SPEC);
     }
     if (source.protocolSpec().isEmpty()) {
       List<String> uncovered = model.uncoveredBounds(changes);
@@ -255,14 +258,69 @@ public final class ProofRun {
       // The catalog reports only theorems, and uses lemmas merely as steps towards them.
       checkLemmasAsStated(request, chosen.proof());
     }
-    return verdict;
+    if (!hasNamedInvariants()) {
+      model
+          .violationOf(new ProofCoverage(chosen.proof()).omittedSafetyClaims(config))
+          .ifPresent(
+              run ->
+                  notes.add(
+                      "%s of the configuration is false in state %d of a run of %s in the small model."
+                          .formatted(run.claim(), run.states().size(), specification)));
+    }
+    if (leftOut.stream().anyMatch(one -> one.cause() == OmittedTheorem.Cause.UNSUPPORTED)) {
+      return inconclusive(ProofReason.THEOREMS_LEFT_OUT);
+    }
+    return warnings.stream()
+        .flatMap(one -> shortfall((ProofWarning) one.code(), config).stream())
+        .findFirst()
+        .map(this::inconclusive)
+        .orElse(Verdict.HOLDS);
   }
 
-  private static String replacementWarning(String label, Configuration config) {
-    return config.otherConstants().contains(label)
-        ? "This part of the configuration is ignored: " + label
-        : "The configuration replaces %s, but the theorems are about its definition in the module."
-            .formatted(label);
+  /** Returns a reason if a warning is about something that was asked for and is not proved. */
+  private Optional<ProofReason> shortfall(ProofWarning warning, Configuration config) {
+    Optional<ProofReason> ofProperty =
+        hasNamedInvariants() ? Optional.empty() : Optional.of(ProofReason.UNPROVED_PROPERTY);
+    boolean hasProperties =
+        !config.names(Configuration.INVARIANT).isEmpty()
+            || !config.names(Configuration.PROPERTY).isEmpty();
+    return switch (warning) {
+      case UNPROVED_PROPERTY -> ofProperty;
+      case OTHER_SPEC, UNUSED_VALUES -> hasProperties ? ofProperty : Optional.empty();
+      case REPLACED_DEFINITION -> Optional.of(ProofReason.REPLACED_DEFINITION);
+      case UNPROVED_LEMMA -> Optional.of(ProofReason.UNPROVED_LEMMA);
+      case UNPROVED_THEOREM -> Optional.of(ProofReason.THEOREMS_LEFT_OUT);
+      case UNPROVED_HELPER_LEMMA, EXTENDED_THEOREM, FIXED_CHOICE, INCOMPLETE_CROSS_CHECK ->
+          Optional.empty();
+    };
+  }
+
+  private Verdict inconclusive(ProofReason cause) {
+    reason = cause;
+    return Verdict.INCONCLUSIVE;
+  }
+
+  /** Returns whether the user has asked for certain invariants, and for nothing else. */
+  private boolean hasNamedInvariants() {
+    return origin
+        .map(one -> one.goal() == Goal.NAMED_INVARIANTS)
+        .orElse(!source.invariants().isEmpty());
+  }
+
+  /** Returns whether a statement is in the module that the user has named. */
+  private boolean isOwn(ModuleTree.Statement statement) {
+    return statement
+        .place()
+        .module()
+        .equals(origin.map(InferenceOrigin::module).orElse(source.spec().module()));
+  }
+
+  private static Diagnostic replacementWarning(String label, Configuration config) {
+    return ProofWarning.REPLACED_DEFINITION.with(
+        config.otherConstants().contains(label)
+            ? "This part of the configuration is ignored: " + label
+            : "The configuration replaces %s, but the theorems are about its definition in the module."
+                .formatted(label));
   }
 
   /**
@@ -288,17 +346,22 @@ public final class ProofRun {
     return run.isEmpty();
   }
 
-  private void checkLemmasAsStated(ProofRequest request, Proof proof)
+  private void checkLemmasAsStated(RequestedProof request, Proof proof)
       throws SpecException, InterruptedException {
     listener.onProgress("proving the lemmas as they are stated", 0, 0);
     StatedLemmas stated = StatedLemmas.check(request, proof, solving);
     assumptions.addAll(stated.guesses());
     reachableOnly = stated.unproved().stream().map(ProofStatements::nameOrText).toList();
     for (ModuleTree.Statement lemma : stated.unproved()) {
+      ProofWarning kind =
+          isOwn(lemma) && !hasNamedInvariants()
+              ? ProofWarning.UNPROVED_LEMMA
+              : ProofWarning.UNPROVED_HELPER_LEMMA;
       warnings.add(
-          ("The lemma at %s is not proved as stated, but only for the reachable states of %s: %s."
-                  + " Its premises may lack a type invariant.")
-              .formatted(lemma.place(), specification, ProofStatements.nameOrText(lemma)));
+          kind.with(
+              ("The lemma at %s is not proved as stated, but only for the reachable states of %s:"
+                   + " %s. Its premises may lack a type invariant.")
+                  .formatted(lemma.place(), specification, ProofStatements.nameOrText(lemma))));
     }
   }
 
@@ -322,7 +385,7 @@ public final class ProofRun {
   }
 
   /** Records what a proof claims, assumes and omits. This replaces an earlier description. */
-  private void describe(ProofRequest request, Translated translated, Configuration config) {
+  private void describe(RequestedProof request, Translated translated, Configuration config) {
     Proof proof = translated.proof();
     Stream.of(theorems, assumptions, warnings, notes).forEach(List::clear);
     theorems.addAll(ProofStatements.theorems(proof));
@@ -350,15 +413,20 @@ public final class ProofRun {
   private void noteOmissions(Proof proof, Configuration config) {
     ProofCoverage coverage = new ProofCoverage(proof);
     warnings.addAll(coverage.omittedRequests(config));
+    warnings.addAll(coverage.fixedChoices());
     if (origin.filter(one -> one.goal() == Goal.CONFIGURED_INVARIANTS).isPresent()
         && leftOut.stream().anyMatch(one -> one.cause() == OmittedTheorem.Cause.UNREQUESTED)) {
       warnings.add(
-          "Some theorems of the module are not checked, because the configuration has invariants.");
+          ProofWarning.UNPROVED_THEOREM.with(
+              "Some theorems of the module are not checked, because the configuration has"
+                  + " invariants."));
     }
     // Deadlock checking is on by default, so only the text shows whether the user asked for it.
-    if (config.checksDeadlock() && CHECK_DEADLOCK.matcher(source.spec().config()).find()) {
+    if (config.checksDeadlock()
+        && CHECK_DEADLOCK.matcher(ExtendedModules.withoutComments(source.spec().config())).find()) {
       warnings.add(
-          "CHECK_DEADLOCK of the configuration is not checked. Use lockstep check for it.");
+          ProofWarning.UNPROVED_PROPERTY.with(
+              "CHECK_DEADLOCK of the configuration is not checked. Use lockstep check for it."));
     }
     // In the catalog, the protocol's models check the spec's own theorems, so a note is enough.
     leftOut.stream()
@@ -367,7 +435,10 @@ public final class ProofRun {
             one ->
                 "The theorem at %s is not checked, because it is in an extended module: %s"
                     .formatted(one.statement().place(), one.statement().text()))
-        .forEach((source.protocolSpec().isPresent() ? notes : warnings)::add);
+        .forEach(
+            source.protocolSpec().isPresent()
+                ? notes::add
+                : text -> warnings.add(ProofWarning.EXTENDED_THEOREM.with(text)));
     source
         .protocolSpec()
         .filter(spec -> !source.isOnWire() && !isAbout(proof, spec))
@@ -401,16 +472,20 @@ public final class ProofRun {
     }
     if (outcomes.stream().filter(ObligationOutcome::proved).count() < total
         || !model.contradictedGuesses().isEmpty()) {
+      reason =
+          model.contradictedGuesses().isEmpty()
+              ? ProofReason.OPEN_OBLIGATIONS
+              : ProofReason.CONTRADICTED_GUESS;
       return refute(model, ofClaims);
     }
     if (!satisfiable) {
-      return Verdict.INCONCLUSIVE;
+      return inconclusive(ProofReason.NO_WITNESS);
     }
     listener.onProgress("model checking", 0, 0);
     modelChecks.addAll(model.modelChecks());
     return modelChecks.stream().allMatch(check -> check.disagreement().isEmpty())
         ? Verdict.HOLDS
-        : Verdict.INCONCLUSIVE;
+        : inconclusive(ProofReason.DISAGREEMENT);
   }
 
   /**

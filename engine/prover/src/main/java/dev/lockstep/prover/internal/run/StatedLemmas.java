@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 record StatedLemmas(List<ModuleTree.Statement> unproved, List<String> guesses) {
 
-  static StatedLemmas check(ProofRequest request, Proof proved, ObligationRunner solving)
+  static StatedLemmas check(RequestedProof request, Proof proved, ObligationRunner solving)
       throws SpecException, InterruptedException {
     Proof proof = proved.ofUsedLemmas();
     List<SideLemma> lemmas = proof.sideLemmas();

@@ -6,7 +6,7 @@ import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.ProofOutline;
 import dev.lockstep.prover.internal.proof.SideLemma;
-import dev.lockstep.prover.internal.run.ProofRequest.Translated;
+import dev.lockstep.prover.internal.run.RequestedProof.Translated;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.tactic.ObligationOutcome;
 import dev.lockstep.tlc.Configuration;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * has its own obligations.
  */
 final class Strengthening {
-  private final ProofRequest request;
+  private final RequestedProof request;
   private final ProofOutline outline;
   private final List<Candidates> stages;
   private final ObligationRunner solving;
@@ -51,7 +51,7 @@ final class Strengthening {
   private String suspect = "";
 
   Strengthening(
-      ProofRequest request,
+      RequestedProof request,
       Configuration config,
       ObligationRunner solving,
       ProofRun.Listener listener) {

@@ -37,7 +37,6 @@ import java.util.stream.Stream;
  * represented by a named SMT term, to which the {@link AxiomSchemas} apply.
  */
 public final class Cardinalities {
-  private static final String FINITE = "the set is finite (does an ASSUME IsFiniteSet say so?)";
 
   private Cardinalities() {}
 
@@ -66,8 +65,8 @@ public final class Cardinalities {
    * works for elements of any shape.
    */
   public static Expr sizeUpTo(EvaluationScope scope, SetValue set, int limit) {
-    scope.require(
-        FINITE, () -> or(isSurelyFinite(scope, set), not(hasOthers(scope, set, List.of(), limit))));
+    scope.requireFinite(
+        () -> or(isSurelyFinite(scope, set), not(hasOthers(scope, set, List.of(), limit))));
     Expr size = ZERO;
     for (int n = 1; n <= limit; n++) {
       size = ite(hasOthers(scope, set, List.of(), n), number(n), size);
@@ -91,7 +90,7 @@ public final class Cardinalities {
   }
 
   static void requireFinite(EvaluationScope scope, SetValue set) {
-    scope.require(FINITE, () -> isSurelyFinite(scope, set));
+    scope.requireFinite(() -> isSurelyFinite(scope, set));
   }
 
   public static Expr size(EvaluationScope scope, SetValue set) {

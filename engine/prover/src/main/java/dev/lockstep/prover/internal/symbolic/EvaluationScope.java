@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class EvaluationScope {
 
   /** A formula that states that an expression is defined wherever it is evaluated. */
-  public record Requirement(Expr formula, String description, Place place) {}
+  public record Requirement(Expr formula, String description, Place place, boolean isFiniteness) {}
 
   private final List<Expr> variables = new ArrayList<>();
   private final List<Expr> guards = new ArrayList<>();
@@ -158,6 +158,18 @@ public final class EvaluationScope {
 
   /** Records a condition that must hold for the current expression to be defined. */
   public void require(String description, Supplier<Expr> condition) {
+    record(description, condition, /* isFiniteness= */ false);
+  }
+
+  /** Like {@link #require}, for the condition that a set is finite. */
+  void requireFinite(Supplier<Expr> condition) {
+    record(
+        "the set is finite (does an ASSUME IsFiniteSet say so?)",
+        condition,
+        /* isFiniteness= */ true);
+  }
+
+  private void record(String description, Supplier<Expr> condition, boolean isFiniteness) {
     Map<Expr, Requirement> found = requirements;
     if (found != null) {
       List<Expr> assumed =
@@ -170,7 +182,7 @@ public final class EvaluationScope {
           Quantifiers.forall(
               open.free().stream().filter(v -> !parameters.contains(v)).toList(), open);
       if (!closed.isTrue()) {
-        found.putIfAbsent(closed, new Requirement(closed, description, place));
+        found.putIfAbsent(closed, new Requirement(closed, description, place, isFiniteness));
       }
     }
   }
@@ -178,7 +190,7 @@ public final class EvaluationScope {
   /** Records a condition that must hold whatever the guards are, such as an invariant. */
   public void requireAlways(String description, Expr condition) {
     if (requirements != null) {
-      requirements.putIfAbsent(condition, new Requirement(condition, description, place));
+      requirements.putIfAbsent(condition, new Requirement(condition, description, place, false));
     }
   }
 

@@ -9,10 +9,17 @@ import dev.lockstep.tlc.internal.term.Term.Place;
  */
 public class TranslationException extends RuntimeException {
   private final Place place;
+  private final String problem;
 
   public TranslationException(Place place, String message) {
     super(place + ": " + message);
     this.place = place;
+    this.problem = message;
+  }
+
+  /** Returns the message without the location. */
+  public String problem() {
+    return problem;
   }
 
   public Place place() {

@@ -207,14 +207,14 @@ public final class SymbolicEvaluator {
               binder.place(), () -> new BinderEvaluation(this, binder, closure.bindings()).value());
       case Term.Lambda lambda ->
           throw new TranslationException(lambda.place(), "an operator is used as a value.");
-      case Term.Unsupported(String construct, Place place)
-          when construct.startsWith("the constant operator ") ->
+      case Term.Unsupported(String construct, Place place, boolean lacksDefinition)
+          when lacksDefinition ->
           throw new TranslationException(
               place,
               construct
                   + " needs a definition. Replace it with <- in a configuration, and name that"
                   + " file with --config.");
-      case Term.Unsupported(String construct, Place place) ->
+      case Term.Unsupported(String construct, Place place, boolean ignored) ->
           throw new TranslationException(
               place,
               construct

@@ -28,7 +28,7 @@ final class CatalogProofsTest {
   void the_theorems_are_proved(String protocol) throws Exception {
     try (SpecFiles files = CatalogProofs.files(protocol);
         SmtSolver solver = SmtSolver.bundled()) {
-      ProofResult result =
+      ProofFindings result =
           new ProofRun(
                   ProofSource.of(files), CatalogProofs.solving(solver), (what, done, all) -> {})
               .result();
@@ -63,7 +63,7 @@ final class CatalogProofsTest {
     try (SpecFiles files = CatalogProofs.files(protocol);
         SmtSolver solver = SmtSolver.bundled()) {
       ProofSource source = ProofSource.onWire(files).orElseThrow();
-      ProofResult result =
+      ProofFindings result =
           new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {}).result();
 
       assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();

@@ -89,6 +89,11 @@ public sealed interface Term {
    *
    * @param description a noun phrase that describes it in messages, such as "the recursive operator
    *     Sum"
+   * @param lacksDefinition whether it is a constant operator, which a configuration can replace
    */
-  record Unsupported(String description, Place place) implements Term {}
+  record Unsupported(String description, Place place, boolean lacksDefinition) implements Term {
+    public Unsupported(String description, Place place) {
+      this(description, place, false);
+    }
+  }
 }

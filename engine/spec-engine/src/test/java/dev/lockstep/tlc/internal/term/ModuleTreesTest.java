@@ -214,7 +214,7 @@ class ModuleTreesTest {
     assertThat(tree.theorems())
         .map(ModuleTree.Statement::formula)
         .containsExactly(
-            new Term.Unsupported("the constant operator F", new Place("Base", 6, 7)),
+            new Term.Unsupported("the constant operator F", new Place("Base", 6, 7), true),
             new Term.Unsupported(
                 "a declaration with NEW that names no set", new Place("Root", 6, 16)));
   }

@@ -238,6 +238,12 @@ final class ExpressionTranslator {
     return new Term.Unsupported(description, place);
   }
 
+  Term constantOperator(String name, Place place) {
+    unsupportedCount++;
+    return new Term.Unsupported(
+        "the constant operator " + name, place, /* lacksDefinition= */ true);
+  }
+
   /** Returns the number of unsupported terms that have been created so far. */
   int unsupportedCount() {
     return unsupportedCount;

@@ -144,7 +144,7 @@ final class SymbolTranslator {
       return expressions.unsupported("the second declaration of " + name, place);
     }
     if (symbol.getArity() > 0) {
-      return expressions.unsupported("the constant operator " + name, place);
+      return expressions.constantOperator(name, place);
     }
     return symbol.getKind() == ASTConstants.VariableDeclKind
         ? new Term.Variable(name, place)

@@ -1,9 +1,8 @@
-package dev.lockstep.cli.internal.prove;
+package dev.lockstep.prover.internal.request;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
@@ -11,19 +10,17 @@ import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferredLemma;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.run.OmittedTheorem;
-import dev.lockstep.prover.internal.run.ProofResult;
+import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.tlc.internal.output.ValueJson;
 
 /**
  * Converts the result of a proof to JSON, as described in {@code docs/reference/commands/prove.md}.
  */
-final class ProveJson {
-  private ProveJson() {}
+final class ProofJson {
+  private ProofJson() {}
 
-  static void put(ObjectNode node, ProofResult result, AssessedVerdict assessment) {
-    assessment
-        .addTo(node)
-        .put("module", result.module())
+  static void put(ObjectNode node, ProofFindings result) {
+    node.put("module", result.module())
         .put("specification", result.specification())
         .put("seconds", result.elapsed().toMillis() / 1000.0);
     node.set("theorems", new ObjectMapper().valueToTree(result.theorems()));
@@ -42,12 +39,6 @@ final class ProveJson {
     result.modelChecks().forEach(check -> put(checks.addObject(), check));
     result.disagreement().ifPresent(run -> put(node.putObject("disagreement"), run));
     result.notes().forEach(node.putArray("notes")::add);
-  }
-
-  /** Adds the lemmas and the whole duration to the members of a completed proof. */
-  static void put(ObjectNode node, ProofCompletion completion) {
-    node.put("seconds", completion.elapsed().toMillis() / 1000.0);
-    putInference(node, completion.inference());
   }
 
   /** Adds the member {@code inference}, and returns its value. */
@@ -83,7 +74,7 @@ final class ProveJson {
     node.put("states", check.states()).put("complete", check.complete());
   }
 
-  private static void put(ObjectNode node, ProofResult.Open open) {
+  private static void put(ObjectNode node, ProofFindings.Open open) {
     Obligation obligation = open.obligation();
     node.put("kind", TextFormats.word(obligation.kind()))
         .put("subject", obligation.subject())

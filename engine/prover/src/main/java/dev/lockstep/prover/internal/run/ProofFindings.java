@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.catalog.ProofSummary;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.proof.Obligation;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of checking a proof.
+ * The findings of checking a proof, before strictness is applied.
  *
  * @param module the module of the spec that the theorems are about; empty if it was not parsed yet
  * @param specification the name of that spec
@@ -22,7 +23,7 @@ import java.util.Optional;
  * @param replaced the definitions that the configuration replaces, although the proof is about
  *     their text in the module
  * @param leftOut the theorems and lemmas that the proof does not cover
- * @param partlyProved whether the verdict is inconclusive only because theorems were left out
+ * @param reason the reason for an inconclusive verdict
  * @param obligations the total number of obligations
  * @param outcomes the outcomes of the obligations that were attempted, in order
  * @param violation a run from an initial state that violates a theorem
@@ -30,7 +31,7 @@ import java.util.Optional;
  * @param warnings messages about checks that the user's files ask for, but that were not performed
  * @param notes messages about anything else that could not be done
  */
-public record ProofResult(
+public record ProofFindings(
     Verdict verdict,
     String module,
     String specification,
@@ -41,13 +42,13 @@ public record ProofResult(
     List<String> reachableOnly,
     List<String> replaced,
     List<OmittedTheorem> leftOut,
-    boolean partlyProved,
+    Optional<ProofReason> reason,
     int obligations,
     List<ObligationOutcome> outcomes,
     List<Open> open,
     Optional<ProofCounterexample> violation,
     List<ModelCheckResult> modelChecks,
-    List<String> warnings,
+    List<Diagnostic> warnings,
     List<String> notes,
     Duration elapsed) {
 
@@ -63,6 +64,11 @@ public record ProofResult(
    */
   public Optional<ProofCounterexample> disagreement() {
     return modelChecks.stream().flatMap(check -> check.disagreement().stream()).findFirst();
+  }
+
+  /** Returns whether all obligations are proved, but they cover less than was asked for. */
+  public boolean partlyProved() {
+    return reason.filter(ProofReason::isPartlyProved).isPresent();
   }
 
   /** Returns the number of proved obligations. */

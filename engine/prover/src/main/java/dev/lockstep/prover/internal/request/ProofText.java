@@ -1,14 +1,16 @@
-package dev.lockstep.cli.internal.prove;
+package dev.lockstep.prover.internal.request;
 
-import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
+import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferredLemma;
 import dev.lockstep.prover.internal.run.OmittedTheorem;
-import dev.lockstep.prover.internal.run.ProofResult;
+import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.value.TlaValue;
@@ -19,18 +21,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats the result of a proof as text. */
-final class ProveText {
-  private final CommandOutput output;
+final class ProofText {
+  private final TextOutput output;
 
-  ProveText(CommandOutput output) {
+  ProofText(TextOutput output) {
     this.output = output;
   }
 
-  void show(
-      String name, ProofResult result, AssessedVerdict assessment, int seed, Duration elapsed) {
+  void show(String name, ProofFindings result, Assessment assessment, int seed, Duration elapsed) {
     TextStyle style = output.style();
     String verdict =
-        switch (assessment.verdict()) {
+        switch (assessment.outcome()) {
           case HOLDS -> style.good("proved") + limits(result);
           case VIOLATED -> style.bad("violated");
           case INCONCLUSIVE ->
@@ -47,7 +48,7 @@ final class ProveText {
                 TextFormats.count(result.obligations(), "obligation"),
                 seed,
                 TextFormats.duration(elapsed)));
-    assessment.reason().ifPresent(reason -> output.line("  reason: " + reason));
+    assessment.reason().ifPresent(reason -> output.line("  reason: " + reason.text()));
     if (result.verdict() == Verdict.HOLDS || result.partlyProved()) {
       printSpec(result);
       result.theorems().forEach(theorem -> output.line("  theorem: " + theorem.text("")));
@@ -77,15 +78,14 @@ final class ProveText {
         .forEach(this::printOmitted);
     result.notes().forEach(note -> output.line("  " + note));
     assessment
-        .warnings()
+        .warningTexts()
         .forEach(warning -> output.line("  " + style.unsure("warning: ") + warning));
-    output.out().flush();
   }
 
   /**
    * Returns the words after "proved" that say in which ways the proof covers less than it seems.
    */
-  private static String limits(ProofResult result) {
+  private static String limits(ProofFindings result) {
     return (result.replaced().isEmpty() ? "" : " for the module as written, not as configured")
         + (result.reachableOnly().isEmpty()
             ? ""
@@ -94,24 +94,54 @@ final class ProveText {
   }
 
   /** Prints the result of the brief search for lemmas that follows a failed proof. */
-  void showCompletion(Optional<ProofCompletion> completion) {
+  void showCompletion(Optional<InferenceResult> completion) {
     if (completion.isPresent()) {
-      printLemmas(
-          "inferred, because the goal alone is not inductive:",
-          completion.get().inference().lemmas());
+      printLemmas("inferred, because the goal alone is not inductive:", completion.get().lemmas());
       output.line("  --infer writes the proof to a module.");
     } else {
       output.line("  A brief search did not find the missing lemmas; --infer searches further.");
     }
-    output.out().flush();
   }
 
-  void printLemmas(String heading, List<InferredLemma> lemmas) {
+  /** Prints the first line for an inference that ended without a proof module. */
+  void showWithoutProof(String name, Outcome outcome, int seed, Duration elapsed) {
+    TextStyle style = output.style();
+    output.line(
+        "%s  %s (seed %s, %s)"
+            .formatted(
+                style.strong(name),
+                outcome == Outcome.VIOLATED ? style.bad("violated") : style.unsure("not proved"),
+                seed,
+                TextFormats.duration(elapsed)));
+  }
+
+  void showInference(InferenceResult result) {
+    if (!result.lemmas().isEmpty()) {
+      boolean proved =
+          result.verdict() == Verdict.HOLDS
+              || result.checked().filter(one -> one.result().partlyProved()).isPresent();
+      printLemmas(proved ? "inferred:" : "inferred so far, not proved:", result.lemmas());
+    }
+    if (result.violation().isPresent()) {
+      output.line("  this run breaks " + result.violation().get().claim() + ":");
+      printStates(result.violation().get(), "initially");
+    }
+    if (result.open().isPresent()) {
+      output.line("  open: " + result.open().get().claim());
+      printStates(result.open().get(), "in the state");
+      output.line(
+          "  If no run reaches the state before this step, define an invariant that"
+              + " excludes it, and add it with --invariant.");
+    }
+    result.notes().forEach(note -> output.line("  " + note));
+  }
+
+  private void printLemmas(String heading, List<InferredLemma> lemmas) {
     output.line("  " + heading);
     lemmas.forEach(lemma -> lemma.lines().forEach(line -> output.line("    " + line)));
   }
 
-  private void printSpec(ProofResult result) {
+  private void printSpec(ProofFindings result) {
     output.line("  spec: " + result.specification() + " of the module " + result.module());
   }
 
@@ -140,12 +170,12 @@ final class ProveText {
                 : "; the configuration replaces " + String.join(", ", check.replaced())));
   }
 
-  private void printOpenObligation(ProofResult.Open open) {
+  private void printOpenObligation(ProofFindings.Open open) {
     output.line("  open: " + open.obligation().title() + " (" + open.obligation().place() + ")");
     open.counterexample().ifPresent(found -> printStates(found, "in the state"));
   }
 
-  private void advise(List<ProofResult.Open> open) {
+  private void advise(List<ProofFindings.Open> open) {
     if (open.stream().anyMatch(one -> one.counterexample().isPresent())) {
       output.line(
           "  If no run reaches the state before this step, add an invariant that excludes it.");
@@ -159,7 +189,7 @@ final class ProveText {
    * Prints the states of a counterexample. After the first state, only the changed variables are
    * shown.
    */
-  void printStates(ProofCounterexample counterexample, String first) {
+  private void printStates(ProofCounterexample counterexample, String first) {
     counterexample
         .constants()
         .forEach((name, value) -> output.line("    with " + name + " = " + value));

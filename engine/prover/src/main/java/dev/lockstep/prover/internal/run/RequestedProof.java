@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The part of a module that the user asks for and the prover can express. The other theorems are
  * left out, each with a reason. The calling thread needs a large stack.
  */
-final class ProofRequest {
+final class RequestedProof {
 
   /** A proof with its obligations. */
   record Translated(Proof proof, ProofObligations obligations) {}
@@ -49,7 +49,7 @@ final class ProofRequest {
    *
    * @throws TranslationException if nothing that is asked for can be translated
    */
-  ProofRequest(ProofSource source, ModuleTree module, Configuration config, boolean useContracts)
+  RequestedProof(ProofSource source, ModuleTree module, Configuration config, boolean useContracts)
       throws SpecException, InterruptedException {
     this.module = module;
     this.useContracts = useContracts;
@@ -186,7 +186,7 @@ final class ProofRequest {
   private static Stream<Term.Unsupported> unsupportedTerms(Term term) {
     return term instanceof Term.Unsupported found
         ? Stream.of(found)
-        : TermSyntax.parts(term).stream().flatMap(ProofRequest::unsupportedTerms);
+        : TermSyntax.parts(term).stream().flatMap(RequestedProof::unsupportedTerms);
   }
 
   /** Returns the theorems and lemmas of all modules that a proof of this request does not cover. */

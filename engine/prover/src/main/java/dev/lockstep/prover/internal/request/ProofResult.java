@@ -1,0 +1,154 @@
+package dev.lockstep.prover.internal.request;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Result;
+import dev.lockstep.common.internal.text.TextOutput;
+import dev.lockstep.prover.internal.finite.ProofCounterexample;
+import dev.lockstep.prover.internal.infer.InferenceResult;
+import dev.lockstep.prover.internal.run.ProofFindings;
+import dev.lockstep.prover.internal.run.ProofReason;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The result of a {@link ProofRequest}. Instances are immutable and thread-safe. */
+public final class ProofResult implements Result {
+
+  private final ProofRequest request;
+  private final Optional<ProofFindings> findings;
+  private final Optional<InferenceResult> inference;
+
+  /** Whether the prover has searched for lemmas, with or without success. */
+  private final boolean hasSearched;
+
+  private final Duration elapsed;
+  private final Optional<Path> file;
+
+  private ProofResult(
+      ProofRequest request,
+      Optional<ProofFindings> findings,
+      Optional<InferenceResult> inference,
+      boolean hasSearched,
+      Duration elapsed,
+      Optional<Path> file) {
+    this.request = request;
+    this.findings = findings;
+    this.inference = inference;
+    this.hasSearched = hasSearched;
+    this.elapsed = elapsed;
+    this.file = file;
+  }
+
+  static ProofResult checked(ProofRequest request, ProofFindings found, boolean hasSearched) {
+    return new ProofResult(
+        request,
+        Optional.of(found),
+        Optional.empty(),
+        hasSearched,
+        found.elapsed(),
+        Optional.empty());
+  }
+
+  static ProofResult inferred(ProofRequest request, InferenceResult found, Duration earlier) {
+    return new ProofResult(
+        request,
+        found.checked().map(InferenceResult.Checked::result),
+        Optional.of(found),
+        /* hasSearched= */ true,
+        earlier.plus(found.elapsed()),
+        Optional.empty());
+  }
+
+  @Override
+  public Assessment assessment() {
+    Verdict verdict =
+        inference.map(InferenceResult::verdict).orElseGet(() -> findings.orElseThrow().verdict());
+    Optional<ProofReason> reason =
+        inference.isPresent() ? inference.get().reason() : findings.orElseThrow().reason();
+    return new Assessment(
+            Verdicts.outcomeOf(verdict),
+            reason.map(ProofReason::diagnostic),
+            findings.map(ProofFindings::warnings).orElse(List.of()))
+        .strict(request.strict);
+  }
+
+  /**
+   * Returns the assessment without a reason that the notes and the open obligations explain better.
+   */
+  private Assessment shown() {
+    Assessment full = assessment();
+    return full.hasReason(Assessment.Reason.STRICT)
+            || findings.filter(ProofFindings::partlyProved).isPresent()
+        ? full
+        : Assessment.of(full.outcome(), full.warnings());
+  }
+
+  /**
+   * Returns the details of the proof that was checked. They are missing if inference ended without
+   * a proof module.
+   */
+  public Optional<ProofFindings> findings() {
+    return findings;
+  }
+
+  /**
+   * Returns a run that violates a proved theorem, which shows a bug in the prover or the solver.
+   */
+  public Optional<ProofCounterexample> disagreement() {
+    return findings.flatMap(ProofFindings::disagreement);
+  }
+
+  /** Returns the proof module for the caller to save, if the request asks for inference. */
+  public Optional<InferenceResult.Checked> inferredModule() {
+    return requestedInference().flatMap(InferenceResult::checked);
+  }
+
+  private Optional<InferenceResult> requestedInference() {
+    return request.inferenceFolder.flatMap(folder -> inference);
+  }
+
+  /** Returns a result whose text and JSON name the file of the {@link #inferredModule}. */
+  public ProofResult savedAs(Path module) {
+    return new ProofResult(request, findings, inference, hasSearched, elapsed, Optional.of(module));
+  }
+
+  @Override
+  public void print(TextOutput output) {
+    ProofText text = new ProofText(output);
+    findings.ifPresentOrElse(
+        found -> text.show(request.name, found, shown(), request.seed, elapsed),
+        () -> text.showWithoutProof(request.name, assessment().outcome(), request.seed, elapsed));
+    if (requestedInference().isPresent()) {
+      text.showInference(inference.orElseThrow());
+    } else if (hasSearched) {
+      text.showCompletion(inference);
+    }
+    file.ifPresent(path -> output.line("  proof module: " + path));
+  }
+
+  @Override
+  public ObjectNode toJson() {
+    ObjectNode node =
+        shown().addTo(JsonNodeFactory.instance.objectNode().put("name", request.name));
+    findings.ifPresent(found -> ProofJson.put(node, found));
+    node.put("seconds", elapsed.toMillis() / 1000.0);
+    requestedInference()
+        .ifPresent(
+            found -> {
+              found.violation().ifPresent(run -> ProofJson.put(node.putObject("violation"), run));
+              ArrayNode notes = node.withArray("notes");
+              found.notes().forEach(notes::add);
+            });
+    if (inference.isPresent()) {
+      ObjectNode lemmas = ProofJson.putInference(node, inference.get());
+      file.ifPresent(path -> lemmas.put("file", path.toString()));
+    }
+    return node;
+  }
+}

@@ -1,0 +1,93 @@
+package dev.lockstep.prover.internal.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.prover.internal.proof.ProofWarning;
+import dev.lockstep.prover.internal.run.ProofReason;
+import dev.lockstep.prover.internal.run.ProofSource;
+import dev.lockstep.tlc.SpecSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a proof holds only if everything that the files ask for is proved. */
+@Tag("ci")
+final class ProverTest {
+
+  @TempDir Path folder;
+
+  private ProofRequest.Builder request(String statements, String config, String... invariants)
+      throws Exception {
+    Files.writeString(
+        folder.resolve("My.tla"),
+        """
+        ---- MODULE My ----
+        EXTENDS Integers, Apalache
+        VARIABLE n
+        Spec == n = 0 /\\ [][n < 3 /\\ n' = n + 1]_n
+        Other == n = -1 /\\ [][n' = n]_n
+        TypeOK == n \\in Nat
+        Safe == n < 2
+        Falls == [][n' < n]_n
+        THEOREM Spec => []TypeOK
+        %s
+        ====
+        """
+            .formatted(statements));
+    SpecSource spec = new SpecSource("My", List.of(folder), "My.cfg", config);
+    return ProofRequest.builder(ProofSource.of(spec).withInvariants(List.of(invariants)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INVARIANT TypeOK Safe, Safe of the configuration is false in state 3",
+    "PROPERTY Falls, Falls of the configuration is false in state 2",
+    "SPECIFICATION Other INVARIANT TypeOK, SPECIFICATION Other",
+    "CHECK_DEADLOCK (* explicitly *) TRUE, CHECK_DEADLOCK"
+  })
+  void an_unproved_check_of_the_configuration_is_inconclusive(String config, String text)
+      throws Exception {
+    ProofResult result = Prover.prove(request("", config).build());
+
+    assertThat(result.assessment().hasReason(ProofReason.UNPROVED_PROPERTY)).isTrue();
+    assertThat(result.text()).contains("My  partly proved", text);
+    assertThat(result.toJson().path("verdict").asText()).isEqualTo("inconclusive");
+  }
+
+  @Test
+  void named_invariants_replace_the_checks_of_the_configuration() throws Exception {
+    Assessment found =
+        Prover.prove(request("", "INVARIANT Safe \\* CHECK_DEADLOCK TRUE\n", "TypeOK").build())
+            .assessment();
+
+    assertThat(found.outcome()).isEqualTo(Outcome.HOLDS);
+    assertThat(found.warnings())
+        .extracting(Diagnostic::code)
+        .containsExactly(ProofWarning.UNPROVED_PROPERTY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Guess({1, 2}) = Guess({1, 2})", "n \\notin A!Gen(3)"})
+  void a_strict_proof_may_not_rest_on_one_value_of_a_free_choice(String claim) throws Exception {
+    Assessment found =
+        Prover.prove(
+                request("A == INSTANCE Apalache\nInv == n >= 0 /\\ " + claim, "", "Inv")
+                    .strict(true)
+                    .build())
+            .assessment();
+
+    assertThat(found.hasReason(Assessment.Reason.STRICT)).isTrue();
+    assertThat(found.warnings())
+        .extracting(Diagnostic::code)
+        .containsExactly(ProofWarning.FIXED_CHOICE);
+  }
+}
