@@ -24,7 +24,9 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validator;
@@ -75,7 +77,14 @@ class LatitudeTest {
       SpecSource wider = wider(files, files.model(model), numbers, folder);
 
       ModelChecker.Result result =
-          TrustedReduction.search(wider, ModelChecker.Options.deterministic(), Engine.AUTO)
+          Checker.search(
+                  wider,
+                  CheckRequest.builder()
+                      .options(ModelChecker.Options.deterministic())
+                      .engine(Engine.AUTO)
+                      .flags(Flag.TRUSTED_REDUCTION)
+                      .build())
+              .found()
               .result();
 
       assertThat(result.verdict()).as("%s", result).isEqualTo(Verdict.HOLDS);

@@ -17,7 +17,9 @@ import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +57,14 @@ class PinnedModelsTest {
         // Testing the SYMMETRY of a small model takes several times as long as its search.
         EngineResult found =
             level == Level.QUICK
-                ? TrustedReduction.search(source, Options.deterministic(), engine)
+                ? Checker.search(
+                        source,
+                        CheckRequest.builder()
+                            .options(Options.deterministic())
+                            .engine(engine)
+                            .flags(Flag.TRUSTED_REDUCTION)
+                            .build())
+                    .found()
                 : ModelChecker.search(source, Options.deterministic(), Search.PLAIN, engine);
         PinnedCheck check = PinnedCheck.of(model, found.result(), true);
 

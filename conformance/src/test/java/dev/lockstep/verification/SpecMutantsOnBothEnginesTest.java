@@ -18,7 +18,9 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +128,15 @@ class SpecMutantsOnBothEnginesTest {
       throws InterruptedException {
     Result result;
     try {
-      result = TrustedReduction.search(source, options, engine).result();
+      result =
+          Checker.search(
+                  source,
+                  CheckRequest.builder()
+                      .options(options)
+                      .engine(engine)
+                      .flags(Flag.TRUSTED_REDUCTION)
+                      .build())
+              .result();
     } catch (SpecException e) {
       // TLC may append a second error, which occurs while it locates the first.
       return "error: " + String.valueOf(e.getMessage()).split("; ", 2)[0];

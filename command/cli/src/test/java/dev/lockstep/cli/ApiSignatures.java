@@ -134,11 +134,18 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
         (name, after) -> {
           SortedSet<String> facts = new TreeSet<>(after);
           facts.removeAll(types.getOrDefault(name, new TreeSet<>()));
-          if (!facts.isEmpty()) {
-            added.put(name, facts);
+          if (!facts.isEmpty() && !isBridge(name)) { added.put(name, facts);
           }
         });
     return new ApiSignatures(added);
+  }
+
+  /**
+   * Returns whether this API has a type that works only inside TLC's class loader, and inherits its
+   * methods from an internal class. No program can use the methods that this class gains.
+   */
+  private boolean isBridge(String name) {
+    return name.startsWith("tlc.engine.") && types.getOrDefault(name, new TreeSet<>()).stream().anyMatch(fact -> INTERNAL_SUPERTYPE.matcher(fact).lookingAt());
   }
 
   /** Returns the facts that name a type of an internal package. */

@@ -9,16 +9,12 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.EngineErrors;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
-import java.time.Duration;
+import dev.lockstep.tlc.internal.check.PinnedSearch;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The result of checking a model, compared with the result that is pinned for it in {@code
@@ -63,82 +59,14 @@ public record PinnedCheck(Model model, Result result, List<String> differences) 
   public static EngineResult search(
       SpecSource source, Model model, Options options, Search search, Engine engine)
       throws SpecException, InterruptedException {
-    List<Runnable> cleanups = new CopyOnWriteArrayList<>();
-    try {
-      return search(source, model, options, search, engine, cleanups);
-    } finally {
-      cleanups.forEach(CheckSettings.current().cleanup()::execute);
-    }
-  }
-
-  /** Runs the searches, and collects the tasks that delete the last search's checkpoint. */
-  private static EngineResult search(
-      SpecSource source,
-      Model model,
-      Options options,
-      Search search,
-      Engine engine,
-      List<Runnable> cleanups)
-      throws SpecException, InterruptedException {
-    long start = System.nanoTime();
-    EngineResult found = searchOnce(source, model, options, search, engine, cleanups);
-    if (found.engine() == Engine.TLC
-        || model.verdict() != Verdict.VIOLATED
-        || found.result().verdict() != Verdict.VIOLATED
-        || differences(model, found.result(), options.workers() == 1).isEmpty()) {
-      return found;
-    }
-    String reason = "the search did not end at the pinned violation with the pinned counts";
-    if (engine == Engine.LOCKSTEP) {
-      throw new SpecException(source.module(), 0, 0, EngineErrors.refusal(reason), null);
-    }
-    // The second search needs the directory of the checkpoints.
-    cleanups.forEach(Runnable::run);
-    cleanups.clear();
-    long spentSeconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
-    Options rest =
-        options
-            .budget()
-            .map(
-                time ->
-                    options.withBudget(time.minusSeconds(Math.min(spentSeconds, time.toSeconds()))))
-            .orElse(options);
-    return new EngineResult(
-        searchOnce(source, model, rest, fromStart(search), Engine.TLC, cleanups).search(),
-        Engine.TLC,
-        Optional.of(reason));
-  }
-
-  /** Returns the same search, except that it does not resume from a checkpoint. */
-  private static Search fromStart(Search search) {
-    return search instanceof Search.Exhaustive exhaustive
-        ? new Search.Exhaustive(
-            exhaustive.coverage(),
-            exhaustive
-                .checkpoints()
-                .map(
-                    plan ->
-                        new Search.Checkpoints(
-                            plan.directory(), plan.every(), /* recover= */ false, plan.notes())))
-        : search;
-  }
-
-  /**
-   * Runs one search. The pinned counts of a violated temporal property are those of the complete
-   * state graph, so a model that is expected to be violated gets no early liveness check.
-   */
-  private static EngineResult searchOnce(
-      SpecSource source,
-      Model model,
-      Options options,
-      Search search,
-      Engine engine,
-      List<Runnable> cleanups)
-      throws SpecException, InterruptedException {
-    CheckSettings settings = CheckSettings.current().withCleanup(cleanups::add);
-    return (model.verdict() == Verdict.VIOLATED ? settings.with(Flag.LIVENESS_AT_END) : settings)
-        .<EngineResult, SpecException, InterruptedException>during(
-            () -> ModelChecker.search(source, options, search, engine));
+    CheckRequest request =
+        CheckRequest.builder().options(options).search(search).engine(engine).build();
+    return PinnedSearch.run(
+            source,
+            request,
+            model.verdict(),
+            result -> differences(model, result, options.workers() == 1).isEmpty())
+        .found();
   }
 
   /**

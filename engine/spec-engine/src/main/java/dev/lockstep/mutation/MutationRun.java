@@ -9,9 +9,10 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.TimeLimit;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.FileOverlay;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import java.nio.file.Files;
@@ -213,15 +214,14 @@ public final class MutationRun {
       throws SpecException, InterruptedException {
     ModelChecker.Options limits =
         ModelChecker.Options.deterministic().withFingerprintBytes(FINGERPRINT_BYTES);
-    return onCopiesOfFiles(() -> ModelChecker.check(source, limits));
+    return onCopiesOfFiles(source, CheckRequest.builder().options(limits));
   }
 
   /** Runs a check whose output changes neither the user's files nor the input of later checks. */
   private static ModelChecker.Result onCopiesOfFiles(
-      TimeLimit.Work<ModelChecker.Result, SpecException, InterruptedException> check)
-      throws SpecException, InterruptedException {
+      SpecSource source, CheckRequest.Builder request) throws SpecException, InterruptedException {
     try (FileOverlay files = new FileOverlay()) {
-      return CheckSettings.current().withOverlay(files).during(check);
+      return Checker.search(source, request.overlay(files).build()).result();
     }
   }
 
@@ -238,7 +238,7 @@ public final class MutationRun {
         throw e;
       }
     }
-    return result(mutant, Fate.INCONCLUSIVE, "", "it was interrupted", start);
+    return result(mutant, Fate.INCONCLUSIVE, "", CheckCode.WAS_INTERRUPTED.text(), start);
   }
 
   private MutationReport.Result judge(SpecMutant mutant, long start) throws Exception {
@@ -338,7 +338,8 @@ public final class MutationRun {
             .withBudget(options.time())
             .withMaxStates(stateBudget(model));
     try {
-      return onCopiesOfFiles(() -> TrustedReduction.check(source, limits));
+      return onCopiesOfFiles(
+          source, CheckRequest.builder().options(limits).flags(Flag.TRUSTED_REDUCTION));
     } catch (SpecException e) {
       requireParsable(mutant, source);
       throw e;

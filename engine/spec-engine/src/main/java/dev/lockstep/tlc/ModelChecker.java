@@ -1,26 +1,16 @@
 package dev.lockstep.tlc;
 
-import dev.lockstep.tlc.internal.Activity;
-import dev.lockstep.tlc.internal.BackgroundWork;
-import dev.lockstep.tlc.internal.EngineErrors;
-import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.value.TlaValue;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a model (a spec with a configuration) with Lockstep's {@link Engine} or with TLC. The
@@ -33,23 +23,6 @@ import org.jspecify.annotations.Nullable;
  * violated model may end at a different counterexample and after a different number of states.
  */
 public final class ModelChecker {
-
-  /** The time to wait for a cancelled run to end before it is abandoned. */
-  private static final Duration GRACE = Duration.ofSeconds(5);
-
-  /**
-   * How long to wait for TLC's threads after an error. This is short because the user is waiting
-   * for the message, and discarding the copy of TLC only costs the time to load a new one.
-   */
-  private static final Duration GRACE_AFTER_ERROR = Duration.ofMillis(100);
-
-  /**
-   * Extra time for loading, so that a typical spec reaches its first states however small the
-   * budget is.
-   */
-  private static final Duration LOADING_GRACE = Duration.ofSeconds(3);
-
-  private static final String INTERRUPTED = "it was interrupted";
 
   /** The kinds of properties that can be violated. */
   public enum Kind {
@@ -69,7 +42,7 @@ public final class ModelChecker {
     ASSUMPTION,
     /** An {@code Assert} in an expression, such as the translation of PlusCal's {@code assert}. */
     ASSERTION,
-    /** A condition that should hold after all states have been explored. It requires TLC 1.8. */
+    /** A condition that should hold after the search has ended. */
     POSTCONDITION
   }
 
@@ -188,21 +161,6 @@ public final class ModelChecker {
     /** Returns the name of the violated property, if there is one. */
     public Optional<String> property() {
       return violation.map(Violation::property);
-    }
-
-    private Result after(Duration time, List<String> warned, Printed texts) {
-      return new Result(
-          verdict,
-          violation,
-          trace,
-          loopsBackTo,
-          reason,
-          generated,
-          distinct,
-          depth,
-          time,
-          warned,
-          texts);
     }
 
     /** Returns a copy of this result that is inconclusive for the reason {@code why}. */
@@ -474,341 +432,20 @@ public final class ModelChecker {
   public static EngineResult search(
       SpecSource source, Options options, Search search, Engine engine)
       throws SpecException, InterruptedException {
-    // Test this before loading a copy of TLC, which takes a while. Many checks may be queued.
-    if (options.stop().getAsBoolean()) {
-      return notStarted(INTERRUPTED, Duration.ZERO, engine);
-    }
-    return search(source, options, search, engine, TlcWorld.takeForCheck(), TlcWorld::giveBack);
-  }
-
-  /**
-   * Checks a model in the given copy of TLC.
-   *
-   * @param reusable receives the copy afterwards, if the run has left it in a state that can be
-   *     reset
-   */
-  static Result check(
-      SpecSource source,
-      Options options,
-      Engine engine,
-      TlcWorld tlcCopy,
-      Consumer<TlcWorld> reusable)
-      throws SpecException, InterruptedException {
-    return search(source, options, Search.PLAIN, engine, tlcCopy, reusable).result();
-  }
-
-  static EngineResult search(
-      SpecSource source,
-      Options options,
-      Search search,
-      Engine wanted,
-      TlcWorld tlcCopy,
-      Consumer<TlcWorld> reusable)
-      throws SpecException, InterruptedException {
-    long start = System.nanoTime();
-    Optional<String> needsTlc = wanted == Engine.TLC ? Optional.empty() : needsTlc(tlcCopy);
-    if (needsTlc.isPresent() && wanted == Engine.LOCKSTEP) {
-      reusable.accept(tlcCopy);
-      throw new SpecException(source.module(), 0, 0, EngineErrors.refusal(needsTlc.get()), null);
-    }
-    Engine engine = needsTlc.isPresent() ? Engine.TLC : wanted;
-    try (TemporaryDirectory states = TemporaryDirectory.create("lockstep-check-")) {
-      Optional<Run> loaded;
-      try {
-        loaded =
-            BackgroundWork.await(
-                () ->
-                    (Run)
-                        tlcCopy.load(
-                            bridgeClassName(search),
-                            List.of(
-                                SpecSource.class,
-                                Path.class,
-                                int.class,
-                                long.class,
-                                Search.class,
-                                Engine.class),
-                            source,
-                            states.path(),
-                            options.workers(),
-                            options.fingerprintBytes(),
-                            search,
-                            engine),
-                () -> reasonToStop(options, since(start).minus(LOADING_GRACE)).isPresent());
-      } catch (SpecException e) {
-        throw TlcWorld.releaseAfterRejection(e, () -> reusable.accept(tlcCopy));
+    try {
+      // The checker depends on the types of this package, so this package calls it by name.
+      return (EngineResult)
+          Class.forName("dev.lockstep.tlc.internal.check.Checker")
+              .getMethod("search", SpecSource.class, Options.class, Search.class, Engine.class)
+              .invoke(null, source, options, search, engine);
+    } catch (ReflectiveOperationException e) {
+      switch (e.getCause()) {
+        case SpecException refused -> throw refused;
+        case InterruptedException interrupted -> throw interrupted;
+        case RuntimeException failure -> throw failure;
+        case Error failure -> throw failure;
+        case null, default -> throw new LinkageError("the checker cannot be reached", e);
       }
-      if (loaded.isEmpty()) {
-        String cause = reasonToStop(options, since(start)).orElse(INTERRUPTED);
-        return notStarted(cause + " while " + Activity.LOADING, since(start), engine);
-      }
-      Run run = loaded.get();
-      MonitoredRun attempt = new MonitoredRun(run, options, start, needsTlc);
-      Result result;
-      try {
-        result = attempt.complete(attempt.await());
-      } catch (SpecException e) {
-        // An error in the spec ends a run as cleanly as a violation does, so the copy of TLC can be
-        // reused. Many mutants have such an error.
-        if (!(e.getCause() instanceof Error) && attempt.awaitThreads(GRACE_AFTER_ERROR)) {
-          reusable.accept(tlcCopy);
-        }
-        throw e;
-      }
-      EngineResult found = attempt.withEngine(run.with(result));
-      Activity.update(activity -> activity.setProvisional(found));
-      if ((result.verdict() != Verdict.INCONCLUSIVE || run.cameToItsEnd())
-          && attempt.awaitThreads(GRACE)) {
-        reusable.accept(tlcCopy);
-      }
-      return found;
-    }
-  }
-
-  /** Returns the reason why only TLC can run a search, regardless of the model, if there is one. */
-  private static Optional<String> needsTlc(TlcWorld tlcCopy) {
-    return tlcCopy.isBundled()
-        ? Optional.empty()
-        : Optional.of("a TLC other than the bundled one is in use");
-  }
-
-  private static EngineResult notStarted(String reason, Duration elapsed, Engine engine) {
-    Result none = unfinished(reason, new Progress(0, 0, 0, 0, false, elapsed));
-    return new EngineResult(
-        new SearchResult(none, List.of(), Optional.empty()),
-        engine == Engine.TLC ? Engine.TLC : Engine.LOCKSTEP,
-        Optional.empty());
-  }
-
-  /**
-   * Returns the reason why a run has to end after the elapsed time: it was stopped, or the time
-   * limit is exceeded.
-   */
-  private static Optional<String> reasonToStop(Options options, Duration elapsed) {
-    return options.stop().getAsBoolean()
-        ? Optional.of(INTERRUPTED)
-        : options
-            .budget()
-            .filter(time -> elapsed.compareTo(time) > 0)
-            .map(time -> "the time of %d s ran out".formatted(time.toSeconds()));
-  }
-
-  private static String bridgeClassName(Search search) {
-    return switch (search) {
-      case Search.Exhaustive ignored -> "CheckRun";
-      case Search.Distributed ignored -> "ServerRun";
-      case Search.Simulation ignored -> "SimulationRun";
-      case Search.Swarm ignored -> "SimulationRun";
-    };
-  }
-
-  private static Result unfinished(String reason, Progress last) {
-    return new Result(
-        Verdict.INCONCLUSIVE,
-        Optional.empty(),
-        List.of(),
-        OptionalInt.empty(),
-        reason,
-        last.generated(),
-        last.distinct(),
-        last.depth(),
-        last.elapsed());
-  }
-
-  private static Duration since(long start) {
-    return Duration.ofNanos(System.nanoTime() - start);
-  }
-
-  /** Runs a check in a separate thread, and monitors it from the caller's thread. */
-  private static final class MonitoredRun {
-
-    /**
-     * The group of all threads that TLC starts. A thread inherits the group of the thread that
-     * starts it.
-     */
-    private final ThreadGroup threads =
-        new ThreadGroup("tlc") {
-          @Override
-          public void uncaughtException(Thread thread, Throwable e) {
-            // The thread's work is lost, and TLC's other threads would wait for it forever.
-            uncaught = e;
-          }
-        };
-
-    private final Run run;
-    private final Options options;
-    private final long start;
-    private final Optional<String> needsTlc;
-    private final CountDownLatch done = new CountDownLatch(1);
-    private volatile @Nullable Result result;
-    private volatile @Nullable Throwable failure;
-
-    /** The exception that killed one of TLC's threads without TLC noticing it. */
-    private volatile @Nullable Throwable uncaught;
-
-    /** Whether the run was abandoned because it did not end in time after being cancelled. */
-    private boolean wasAbandoned;
-
-    MonitoredRun(Run run, Options options, long start, Optional<String> needsTlc) {
-      this.needsTlc = needsTlc;
-      this.run = run;
-      this.options = options;
-      this.start = start;
-    }
-
-    Result await() throws SpecException, InterruptedException {
-      Thread thread = new Thread(threads, this::attempt, "tlc", ThreadStacks.bytes());
-      thread.setDaemon(true);
-      thread.start();
-      try {
-        while (!done.await(options.progressEvery().toNanos(), TimeUnit.NANOSECONDS)) {
-          Optional<String> loss = threadFailure();
-          if (loss.isPresent()) {
-            // Do not write a checkpoint: it would lack the states that the dead thread held.
-            return endEarly(thread, loss.get());
-          }
-          Activity.update(
-              activity -> run.found().map(this::preliminary).ifPresent(activity::setProvisional));
-          options.progress().accept(progress());
-          run.look();
-          Optional<String> reason = reasonToEndEarly();
-          if (reason.isPresent()) {
-            run.keep();
-            return endEarly(thread, reason.get());
-          }
-        }
-      } catch (InterruptedException e) {
-        end(thread);
-        throw e;
-      }
-      options.progress().accept(progress());
-      return outcome();
-    }
-
-    EngineResult withEngine(SearchResult found) {
-      return new EngineResult(
-          found, run.engine(), needsTlc.isPresent() ? needsTlc : run.fallback(), run.steps());
-    }
-
-    private EngineResult preliminary(Result found) {
-      return withEngine(new SearchResult(complete(found), List.of(), Optional.empty()));
-    }
-
-    /** Adds the elapsed time, the warnings and the printed output to a result. */
-    Result complete(Result found) {
-      List<String> warnings =
-          Stream.concat(run.warnings().stream(), found.warnings().stream()).toList();
-      return found.after(since(start), warnings, run.printed());
-    }
-
-    /** Waits for the threads of a finished run, and returns whether all of them have ended. */
-    boolean awaitThreads(Duration grace) throws InterruptedException {
-      if (wasAbandoned) {
-        return false;
-      }
-      long end = System.nanoTime() + grace.toNanos();
-      Thread[] alive = new Thread[threads.activeCount() + 16];
-      for (int i = 0, found = threads.enumerate(alive); i < found; i++) {
-        alive[i].join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())));
-      }
-      return threads.activeCount() == 0;
-    }
-
-    private void attempt() {
-      try {
-        result = run.check();
-      } catch (Throwable e) {
-        failure = e;
-      } finally {
-        done.countDown();
-      }
-    }
-
-    private Result outcome() throws SpecException {
-      Throwable thrown = failure;
-      if (thrown instanceof SpecException exception) {
-        throw exception;
-      }
-      if (thrown instanceof RuntimeException exception) {
-        throw exception;
-      }
-      if (thrown instanceof Error error) {
-        throw error;
-      }
-      Result found = result;
-      if (found == null) {
-        throw new IllegalStateException("TLC ended without a result", thrown);
-      }
-      return found.verdict() == Verdict.INCONCLUSIVE
-          ? run.found().orElse(found)
-          : unlessThreadFailed(found);
-    }
-
-    private Result unlessThreadFailed(Result found) {
-      return threadFailure()
-          .filter(why -> found.verdict() == Verdict.HOLDS)
-          .map(why -> unfinished(why, progress()))
-          .orElse(found);
-    }
-
-    private Optional<String> threadFailure() {
-      return Optional.ofNullable(uncaught)
-          .map(
-              e ->
-                  e instanceof OutOfMemoryError
-                      ? "memory ran out"
-                      : "a thread of TLC has failed: " + e);
-    }
-
-    /** Returns the reason why the run has to end early, if there is one. */
-    private Optional<String> reasonToEndEarly() {
-      Optional<String> cause = ModelChecker.reasonToStop(options, since(start));
-      if (cause.isPresent()) {
-        return cause;
-      }
-      OptionalLong maxStates = options.maxStates();
-      return maxStates.isPresent() && progress().generated() > maxStates.getAsLong()
-          ? Optional.of(
-              String.format(Locale.ROOT, "the budget of %,d states ran out", maxStates.getAsLong()))
-          : Optional.empty();
-    }
-
-    /**
-     * Cancels the run. A violation that was found so far is reported; otherwise the result is
-     * inconclusive.
-     */
-    private Result endEarly(Thread thread, String reason)
-        throws SpecException, InterruptedException {
-      Progress last = progress();
-      end(thread);
-      Result found = result;
-      // The run may have finished in the meantime. A cancelled run never reports that the model
-      // holds.
-      if (found != null && found.verdict() != Verdict.INCONCLUSIVE) {
-        return unlessThreadFailed(found);
-      }
-      return run.found().orElseGet(() -> unfinished(reason, last));
-    }
-
-    private void end(Thread thread) throws InterruptedException {
-      // Cancel from another thread, because cancelling needs a lock that TLC holds while it
-      // recomputes the steps of a counterexample.
-      Thread.ofPlatform().daemon().name("tlc-cancel").start(run::cancel);
-      if (!done.await(GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
-        wasAbandoned = true;
-        thread.interrupt();
-      }
-    }
-
-    private Progress progress() {
-      Progress progress = run.progress();
-      return new Progress(
-          progress.generated(),
-          progress.distinct(),
-          progress.queued(),
-          progress.depth(),
-          progress.liveness(),
-          since(start));
     }
   }
 }

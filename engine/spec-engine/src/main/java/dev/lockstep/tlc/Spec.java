@@ -39,18 +39,7 @@ public interface Spec extends AutoCloseable {
    * @throws SpecException in the same cases as {@link #load(SpecSource)}
    */
   static Spec load(SpecSource source, Engine engine) throws SpecException {
-    TlcWorld tlcCopy = TlcWorld.takeForSpec();
-    try {
-      return (Spec)
-          tlcCopy.load(
-              "SpecEngine",
-              List.of(SpecSource.class, Runnable.class, Engine.class),
-              source,
-              (Runnable) tlcCopy::giveBack,
-              tlcCopy.isBundled() ? engine : Engine.TLC);
-    } catch (SpecException e) {
-      throw TlcWorld.releaseAfterRejection(e, tlcCopy::giveBack);
-    }
+    return TlcWorld.takeForSpec().loadSpec(source, engine);
   }
 
   /** Returns the name of the root module. */

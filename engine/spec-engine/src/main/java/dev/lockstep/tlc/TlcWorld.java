@@ -1,5 +1,6 @@
 package dev.lockstep.tlc;
 
+import dev.lockstep.tlc.internal.TlcCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * pool if TLC rejected the spec, or if the run ended by itself, even with an error in the spec. In
  * any other case, the copy is left to the garbage collector.
  */
-final class TlcWorld {
+final class TlcWorld implements TlcCopy<SpecException> {
 
   /**
    * The resource that lists the classes with mutable static state. A test checks that it is
@@ -157,24 +158,37 @@ final class TlcWorld {
       copy.giveBack();
       return result;
     } catch (SpecException e) {
-      throw releaseAfterRejection(e, copy::giveBack);
+      throw TlcCopy.releaseAfterRejection(e, copy::giveBack);
     }
   }
 
-  boolean isBundled() {
+  @Override
+  public boolean isBundled() {
     return tlc.isBundled();
+  }
+
+  /** Loads a spec for queries. Closing the spec returns this copy to the pool. */
+  Spec loadSpec(SpecSource source, Engine engine) throws SpecException {
+    try {
+      return (Spec)
+          load(
+              "SpecEngine",
+              List.of(SpecSource.class, Runnable.class, Engine.class),
+              source,
+              (Runnable) this::giveBack,
+              isBundled() ? engine : Engine.TLC);
+    } catch (SpecException e) {
+      throw TlcCopy.releaseAfterRejection(e, this::giveBack);
+    }
   }
 
   ClassLoader loader() {
     return loader;
   }
 
-  /**
-   * Calls the static method {@code load} of a bridge class in this copy.
-   *
-   * @param types the parameter types of the method
-   */
-  Object load(String bridge, List<Class<?>> types, Object... arguments) throws SpecException {
+  @Override
+  public Object load(String bridge, List<Class<?>> types, Object... arguments)
+      throws SpecException {
     try {
       return Class.forName(TlcClassLoader.ENGINE + bridge, /* initialize= */ true, loader)
           .getMethod("load", types.toArray(Class<?>[]::new))
@@ -191,25 +205,8 @@ final class TlcWorld {
     }
   }
 
-  /**
-   * Returns a copy to the pool after {@link #load} has rejected a spec, which happens before TLC
-   * starts any thread. After an {@code Error} such as a stack overflow, the state of the copy is
-   * unknown, so it is not reused.
-   *
-   * @return {@code refusal}, for the caller to throw
-   */
-  static SpecException releaseAfterRejection(SpecException refusal, Runnable giveBack) {
-    if (!(refusal.getCause() instanceof Error)) {
-      giveBack.run();
-    }
-    return refusal;
-  }
-
-  /**
-   * Resets this copy and returns it to the pool, unless the pool is full or the copy cannot be
-   * reset.
-   */
-  void giveBack() {
+  @Override
+  public void giveBack() {
     if (tlc.idle().size() < MAX_IDLE && restore()) {
       tlc.idle().addFirst(this);
     }

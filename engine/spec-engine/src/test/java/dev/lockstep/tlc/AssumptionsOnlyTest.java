@@ -33,8 +33,7 @@ final class AssumptionsOnlyTest extends SmallModelTestBase {
             printed.add(text);
           }
         };
-    return SearchSettings.with(listener)
-        .during(() -> TestSpecs.search(source, Search.PLAIN, engine));
+    return TestSpecs.search(source, TestSpecs.request().listener(listener).engine(engine));
   }
 
   @Test

@@ -196,14 +196,13 @@ class BundledModulesTest {
     TlcWorld world = new TlcWorld();
     SpecSource adapted = source("EXTENDS SequencesExt  Max == 2", "SumSet({Max}) = 2");
     Result first =
-        ModelChecker.check(adapted, Options.deterministic(), Engine.AUTO, world, used -> {});
+        TestSpecs.check(adapted, Options.deterministic(), Engine.AUTO, world, used -> {});
     assertThat(first.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(world.restore()).isTrue();
 
     TestSpecs.write(directory, "FiniteSetsExt", CUSTOM_FINITE_SETS_EXT);
     SpecSource own = source("EXTENDS FiniteSetsExt", "Max({}) = 42");
-    Result second =
-        ModelChecker.check(own, Options.deterministic(), Engine.AUTO, world, used -> {});
+    Result second = TestSpecs.check(own, Options.deterministic(), Engine.AUTO, world, used -> {});
     assertThat(second.verdict()).isEqualTo(Verdict.HOLDS);
   }
 

@@ -3,7 +3,8 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Options;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ class CheckpointDiskTest {
   @TempDir private Path directory;
 
   private final List<String> notes = new CopyOnWriteArrayList<>();
+  private final CheckRequest.Builder request = CheckRequest.builder();
 
   private Path folder() {
     return directory.resolve("states");
@@ -75,11 +77,8 @@ class CheckpointDiskTest {
     } while (!Files.exists(folder().resolve("checkpoint-1")));
     List<Runnable> cleanups = new ArrayList<>();
 
-    EngineResult found =
-        CheckSettings.DEFAULT
-            .withCleanup(cleanups::add)
-            .<EngineResult, Exception, Exception>during(
-                () -> search(20_000, Engine.AUTO, OptionalLong.empty(), true, note -> {}));
+    request.cleanup(cleanups::add);
+    EngineResult found = search(20_000, Engine.AUTO, OptionalLong.empty(), true, note -> {});
 
     assertThat(found.result().verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(folder().resolve("checkpoint-1")).exists();
@@ -94,11 +93,8 @@ class CheckpointDiskTest {
     } while (!Files.exists(folder().resolve("checkpoint-1")));
     List<Runnable> cleanups = new ArrayList<>();
 
-    CheckSettings.DEFAULT
-        .with(CheckSettings.Flag.OPTIONAL_CHECKPOINTS)
-        .withCleanup(cleanups::add)
-        .<EngineResult, Exception, Exception>during(
-            () -> search(20_000, Engine.AUTO, OptionalLong.empty(), true, note -> {}));
+    request.flags(Flag.OPTIONAL_CHECKPOINTS).cleanup(cleanups::add);
+    search(20_000, Engine.AUTO, OptionalLong.empty(), true, note -> {});
 
     assertThat(folder().resolve("checkpoint-1")).exists();
     assertThat(folder().resolve("lockstep.lock")).exists();
@@ -144,7 +140,11 @@ class CheckpointDiskTest {
         new Options(1, Optional.empty(), maxStates, memory, progress -> {}, Duration.ofMillis(1));
     Search.Checkpoints plan =
         new Search.Checkpoints(folder(), Duration.ofDays(1), recover, listener.andThen(notes::add));
-    return ModelChecker.search(
-        source, options, new Search.Exhaustive(false, Optional.of(plan)), engine);
+    return TestSpecs.search(
+        source,
+        request
+            .options(options)
+            .search(new Search.Exhaustive(false, Optional.of(plan)))
+            .engine(engine));
   }
 }

@@ -10,8 +10,7 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SearchResult.ActionCount;
 import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.internal.SourceDigest;
-import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,15 +44,19 @@ class CheckpointTest {
   }
 
   private SearchResult search(
-      SpecSource source, int workers, OptionalLong maxStates, boolean recover)
+      SpecSource source, int workers, OptionalLong maxStates, boolean recover, Flag... flags)
       throws SpecException, InterruptedException {
     Options options =
         new Options(
             workers, Optional.empty(), maxStates, 1 << 20, progress -> {}, Duration.ofMillis(1));
     Search.Checkpoints plan =
         new Search.Checkpoints(folder(), Duration.ofDays(1), recover, note -> {});
-    return ModelChecker.search(
-            source, options, new Search.Exhaustive(true, Optional.of(plan)), engine)
+    return TestSpecs.search(
+            source,
+            TestSpecs.request(flags)
+                .options(options)
+                .search(new Search.Exhaustive(true, Optional.of(plan)))
+                .engine(engine))
         .search();
   }
 
@@ -69,9 +72,9 @@ class CheckpointTest {
     assertThat(first.result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
-  private void assertRejected(SpecSource source, boolean recover, String message) {
+  private void assertRejected(SpecSource source, boolean recover, String message, Flag... flags) {
     assertThatExceptionOfType(SpecException.class)
-        .isThrownBy(() -> search(source, 1, OptionalLong.of(1), recover))
+        .isThrownBy(() -> search(source, 1, OptionalLong.of(1), recover, flags))
         .withMessageContaining(message);
   }
 
@@ -107,12 +110,7 @@ class CheckpointTest {
     createCheckpoint(source);
 
     assertRejected(source, false, "has a checkpoint already");
-    SearchSettings.with(CheckListener.NONE, CheckSettings.Flag.NO_DEADLOCK)
-        .during(
-            () -> {
-              assertRejected(source, true, "differs: the option --no-deadlock.");
-              return true;
-            });
+    assertRejected(source, true, "differs: the option --no-deadlock.", Flag.NO_DEADLOCK);
     assertRejected(SearchFixture.grid(directory, 1, config), true, "differs: the configuration.");
     Files.writeString(directory.resolve("Grid.tla"), "more", StandardOpenOption.APPEND);
     assertRejected(source, true, "differs: Grid.tla.");

@@ -2,6 +2,7 @@ package dev.lockstep.tlc;
 
 import dev.lockstep.tlc.CheckWorker.Job;
 import dev.lockstep.tlc.ModelChecker.Options;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -27,6 +28,11 @@ public final class DistributedRuns {
 
   static EngineResult check(SpecSource source, Engine engine, Worker worker)
       throws SpecException, InterruptedException {
+    return check(source, CheckRequest.builder().engine(engine), worker);
+  }
+
+  static EngineResult check(SpecSource source, CheckRequest.Builder request, Worker worker)
+      throws SpecException, InterruptedException {
     AtomicBoolean isOver = new AtomicBoolean();
     CompletableFuture<Exception> failure = new CompletableFuture<>();
     Search search =
@@ -41,7 +47,7 @@ public final class DistributedRuns {
     Options options =
         Options.deterministic().withFingerprintBytes(1 << 20).withStop(failure::isDone);
     try {
-      EngineResult found = ModelChecker.search(source, options, search, engine);
+      EngineResult found = TestSpecs.search(source, request.options(options).search(search));
       if (failure.isDone() && found.result().verdict() == Verdict.INCONCLUSIVE) {
         throw new AssertionError("the worker has failed", failure.join());
       }

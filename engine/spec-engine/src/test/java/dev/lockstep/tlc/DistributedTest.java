@@ -77,7 +77,7 @@ class DistributedTest {
           worker.complete(threads.submit(() -> CheckWorker.work(job(address), ofWorker)));
         };
     Search search = new Search.Distributed(ANY_PORT, listening, note -> {});
-    return ModelChecker.search(source, OPTIONS, search, Engine.AUTO, world(), used -> {}).result();
+    return TestSpecs.search(source, OPTIONS, search, Engine.AUTO, world(), used -> {}).result();
   }
 
   @Test

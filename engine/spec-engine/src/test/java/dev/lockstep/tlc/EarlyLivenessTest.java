@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -103,7 +100,8 @@ class EarlyLivenessTest extends SmallModelTestBase {
           }
         };
     SpecSource source = source(COUNTER, "SPECIFICATION " + config + " CONSTANT Max = " + max);
-    return new CheckSettings(flags, OptionalLong.empty(), List.of(), Optional.empty(), listener)
-        .<Result, Exception, Exception>during(() -> check(source, engine));
+    return TestSpecs.search(
+            source, TestSpecs.request(flags.toArray(Flag[]::new)).listener(listener).engine(engine))
+        .result();
   }
 }

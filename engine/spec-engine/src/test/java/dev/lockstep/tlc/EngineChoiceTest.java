@@ -127,7 +127,7 @@ final class EngineChoiceTest extends SmallModelTestBase {
     List<TlcWorld> reusable = new ArrayList<>();
 
     EngineResult found =
-        ModelChecker.search(
+        TestSpecs.search(
             source(COUNTER + "Next == x' = x + 1", STEPS),
             Options.deterministic().withMaxStates(10),
             Search.PLAIN,

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.FileOverlay;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -229,8 +229,8 @@ class ExtensionModulesTest {
             """);
 
     try (FileOverlay files = new FileOverlay()) {
-      CheckSettings settings = CheckSettings.DEFAULT.withOverlay(files);
-      assertThat(settings.during(() -> TestSpecs.check(source).verdict())).isEqualTo(Verdict.HOLDS);
+      assertThat(TestSpecs.search(source, TestSpecs.request().overlay(files)).result().verdict())
+          .isEqualTo(Verdict.HOLDS);
     }
     assertThat(directory.resolve("new")).doesNotExist();
     assertThat(table).hasContent("1\n");
@@ -253,8 +253,8 @@ class ExtensionModulesTest {
                 + "\", stderr |-> \"\"]");
 
     assertThatThrownBy(() -> TestSpecs.check(source)).hasMessageContaining("--allow-programs");
-    CheckSettings allowed = CheckSettings.DEFAULT.with(CheckSettings.Flag.RUN_PROGRAMS);
-    assertThat(allowed.during(() -> TestSpecs.check(source).verdict())).isEqualTo(Verdict.HOLDS);
+    assertThat(TestSpecs.search(source, TestSpecs.request(Flag.RUN_PROGRAMS)).result().verdict())
+        .isEqualTo(Verdict.HOLDS);
   }
 
   @Test

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,14 +126,13 @@ final class ImpureOperatorsTest extends SmallModelTestBase {
   @Test
   void random_choices_depend_on_the_seed_and_not_on_the_engine() throws Exception {
     SpecSource source = source(DICE, STEPS + "INVARIANT Few");
-    CheckSettings seeded =
-        new CheckSettings(
-            Set.of(), OptionalLong.of(7), List.of(), Optional.empty(), CheckListener.NONE);
+    CheckRequest.Builder seeded = TestSpecs.request().seed(7);
 
-    Result ours = seeded.during(() -> check(source));
+    Result ours = check(source, seeded);
 
     assertThat(ours.trace()).hasSize(4).isNotEqualTo(check(source).trace());
-    assertThat(ours.trace()).isEqualTo(seeded.during(() -> check(source, Engine.TLC)).trace());
+    assertThat(ours.trace())
+        .isEqualTo(TestSpecs.search(source, seeded.engine(Engine.TLC)).result().trace());
   }
 
   @Test
@@ -237,7 +233,6 @@ final class ImpureOperatorsTest extends SmallModelTestBase {
 
   private EngineResult listen(String model, String config, Engine engine) throws Exception {
     SpecSource source = source(model, config);
-    return SearchSettings.with(listener)
-        .during(() -> TestSpecs.search(source, Search.PLAIN, engine));
+    return TestSpecs.search(source, TestSpecs.request().listener(listener).engine(engine));
   }
 }

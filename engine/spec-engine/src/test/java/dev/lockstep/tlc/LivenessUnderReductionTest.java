@@ -3,8 +3,7 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,10 +150,9 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
   @Test
   void the_command_line_of_tlc_checks_up_to_the_view() throws Exception {
     Result result =
-        CheckSettings.DEFAULT
-            .with(Flag.LIVENESS_UP_TO_VIEW)
-            .<Result, Exception, Exception>during(
-                () -> check(HISTORY, "VIEW View SPECIFICATION Spec PROPERTY StaysShort"));
+        check(
+            source(HISTORY, "VIEW View SPECIFICATION Spec PROPERTY StaysShort"),
+            TestSpecs.request(Flag.LIVENESS_UP_TO_VIEW));
 
     assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(result.warnings()).anyMatch(warning -> warning.contains("leaves out past"));
@@ -167,7 +165,9 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
 
     assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(result.distinct()).isEqualTo(4);
-    assertThat(result.warnings()).contains(CheckSettings.SYMMETRY_WITH_LIVENESS_WARNING);
+    assertThat(result.warnings())
+        .contains(
+            "temporal properties were checked under SYMMETRY, which can hide violations of them");
   }
 
   @ParameterizedTest
@@ -205,8 +205,7 @@ class LivenessUnderReductionTest extends SmallModelTestBase {
   private Result symmetric(String config, Engine engine) throws Exception {
     SpecSource source =
         source(TOKEN, "SPECIFICATION " + config + " CONSTANT P = {a, b} SYMMETRY Sym");
-    return CheckSettings.DEFAULT
-        .with(Flag.SYMMETRY_WITH_LIVENESS)
-        .<Result, Exception, Exception>during(() -> check(source, engine));
+    return TestSpecs.search(source, TestSpecs.request(Flag.SYMMETRY_WITH_LIVENESS).engine(engine))
+        .result();
   }
 }

@@ -3,6 +3,8 @@ package dev.lockstep.tlc;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +44,10 @@ final class NewerTlcFaultsTest {
     TlcFaultsTest faults =
         new TlcFaultsTest() {
           @Override
-          Result check(SpecSource source) throws Exception {
-            return TlcTest.check(source, new TlcWorld(TLC));
+          Result check(SpecSource source, CheckRequest.Builder request) throws Exception {
+            return Checker.search(
+                    source, request.engine(Engine.TLC).build(), new TlcWorld(TLC), () -> {})
+                .result();
           }
         };
     faults.directory = Files.createDirectory(directory.resolve(test.getName()));

@@ -170,7 +170,7 @@ class NewerTlcTest {
         new Search.Simulation(1, 20, OptionalLong.of(100), /* coverage= */ false);
 
     SearchResult found =
-        ModelChecker.search(
+        TestSpecs.search(
                 source("INVARIANT Smoke"),
                 Options.deterministic(),
                 isSwarm ? new Search.Swarm(hundred) : hundred,

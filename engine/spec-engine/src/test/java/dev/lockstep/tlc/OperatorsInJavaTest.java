@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.TlcCopies;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -122,10 +123,12 @@ class OperatorsInJavaTest {
     }
   }
 
-  private Spec load(List<Path> path) throws IOException, SpecException {
+  private Spec load(List<Path> path, Flag... flags) throws IOException, SpecException {
     Path config =
         Files.writeString(spec.resolve("Uses.cfg"), "INIT Init NEXT Next INVARIANT Small");
-    return Spec.load(SpecSource.ofFiles(spec.resolve("Uses.tla"), config, path));
+    return TlcCopies.loadSpec(
+        SpecSource.ofFiles(spec.resolve("Uses.tla"), config, path),
+        TestSpecs.request(flags).build());
   }
 
   private static void assertEvaluatedInJava(Spec loaded) throws SpecException {
@@ -194,10 +197,12 @@ class OperatorsInJavaTest {
   void an_indexed_class_that_needs_another_tlc_is_reported_whatever_its_name() throws Exception {
     compile(INDEXED_OVERRIDES);
     Files.delete(classes.resolve("tlc2/value/impl/LaterValue.class"));
-    CheckSettings strict = CheckSettings.DEFAULT.with(CheckSettings.Flag.REQUIRE_JAVA_OPERATORS);
 
     assertThat(warnings()).singleElement().asString().contains("operators of Half");
-    assertThat(catchThrowableOfType(SpecException.class, () -> strict.during(this::warnings)))
+    assertThat(
+            catchThrowableOfType(
+                SpecException.class,
+                () -> load(List.of(classes), Flag.REQUIRE_JAVA_OPERATORS).close()))
         .hasMessageContaining("tlc2.overrides.Newer needs tlc2.value.impl.LaterValue");
   }
 

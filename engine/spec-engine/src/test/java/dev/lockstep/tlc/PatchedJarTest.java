@@ -49,7 +49,7 @@ final class PatchedJarTest extends SmallModelTestBase {
       for (int i = 0; i < 2; i++) {
         TlcWorld world = TlcWorld.takeForCheck();
         long states =
-            ModelChecker.check(
+            TestSpecs.check(
                     source,
                     ModelChecker.Options.deterministic(),
                     Engine.TLC,

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
-import dev.lockstep.tlc.internal.settings.CheckSettings.GraphDump;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.GraphDump;
 import dev.lockstep.tlc.internal.settings.TlcCoverage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -67,19 +66,14 @@ class RecordedStepsTest extends SmallModelTestBase {
   }
 
   private static EngineResult search(
-      SpecSource source, CheckSettings settings, Engine engine, int workers) throws Exception {
+      SpecSource source, CheckRequest.Builder request, Engine engine, int workers)
+      throws Exception {
     Options options = Options.deterministic().withWorkers(workers);
-    return settings.<EngineResult, SpecException, InterruptedException>during(
-        () -> ModelChecker.search(source, options, Search.PLAIN, engine));
+    return TestSpecs.search(source, request.options(options).engine(engine));
   }
 
-  private static CheckSettings dumpTo(Path file, String... format) {
-    return new CheckSettings(
-        Set.of(),
-        OptionalLong.empty(),
-        List.of(),
-        Optional.of(new GraphDump(file, Set.of(format))),
-        CheckListener.NONE);
+  private static CheckRequest.Builder dumpTo(Path file, String... format) {
+    return TestSpecs.request().dump(new GraphDump(file, Set.of(format)));
   }
 
   /** Returns a dump in which the fingerprints are numbered in the order of their appearance. */
@@ -160,7 +154,7 @@ class RecordedStepsTest extends SmallModelTestBase {
           }
         };
 
-    search(model("NEXT Next"), SearchSettings.with(listener, Flag.TLC_COVERAGE), engine, 1);
+    search(model("NEXT Next"), TestSpecs.request(Flag.TLC_COVERAGE).listener(listener), engine, 1);
 
     TlcCoverage found = Objects.requireNonNull(counts.get()).get();
     assertThat(Stream.concat(found.initial().stream(), found.actions().stream()))
@@ -223,9 +217,7 @@ class RecordedStepsTest extends SmallModelTestBase {
 
     // Lockstep's engine cannot count the actions of the table while it writes a dump.
     EngineResult found =
-        dumpTo(file)
-            .<EngineResult, SpecException, InterruptedException>during(
-                () -> TestSpecs.search(source, COVERAGE, Engine.AUTO));
+        TestSpecs.search(source, dumpTo(file).search(COVERAGE).engine(Engine.AUTO));
 
     assertThat(found.fallback()).isPresent();
     assertThat(file).hasContent("State 1:\nx = 0\n\nState 2:\nx = 1\n\nState 3:\nx = 2\n\n");

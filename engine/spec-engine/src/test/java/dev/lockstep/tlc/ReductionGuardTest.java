@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -211,7 +213,15 @@ class ReductionGuardTest {
   void a_trusted_reduction_is_not_tested_but_the_next_one_is() throws Exception {
     SpecSource source = source(MOVE + "INVARIANT OnlyBoss");
 
-    assertThat(TrustedReduction.check(source, Options.deterministic()).verdict())
+    assertThat(
+            Checker.search(
+                    source,
+                    CheckRequest.builder()
+                        .options(Options.deterministic())
+                        .flags(Flag.TRUSTED_REDUCTION)
+                        .build())
+                .result()
+                .verdict())
         .isEqualTo(Verdict.HOLDS);
     assertThat(TestSpecs.check(source).verdict()).isEqualTo(Verdict.VIOLATED);
   }

@@ -9,7 +9,7 @@ import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -229,6 +229,7 @@ final class SearchControlTest extends SmallModelTestBase {
 
   private Result run(Engine engine, String config, Flag... flags) throws Exception {
     SpecSource source = source(MODEL, config);
-    return SearchSettings.with(listener, flags).during(() -> check(source, engine));
+    return TestSpecs.search(source, TestSpecs.request(flags).listener(listener).engine(engine))
+        .result();
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,11 @@ abstract class SmallModelTestBase {
   }
 
   Result check(SpecSource source) throws Exception {
-    return check(source, engine());
+    return check(source, TestSpecs.request());
+  }
+
+  Result check(SpecSource source, CheckRequest.Builder request) throws Exception {
+    return TestSpecs.search(source, request.engine(engine())).result();
   }
 
   static Result check(SpecSource source, Engine engine) throws Exception {

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc;
 
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.internal.TimeLimit;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.SymmetryReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,17 +13,21 @@ public record SymmetricRun(Result result, SymmetryReport report) {
   /** Checks a model in this JVM. */
   public static SymmetricRun check(SpecSource source, Engine engine)
       throws SpecException, InterruptedException {
-    return of(() -> TestSpecs.search(source, Search.PLAIN, engine));
+    List<SymmetryReport> reports = new ArrayList<>();
+    Result result = TestSpecs.search(source, request(engine, reports)).result();
+    return new SymmetricRun(result, reports.getFirst());
   }
 
-  static SymmetricRun of(TimeLimit.Work<EngineResult, SpecException, InterruptedException> check)
+  /** Checks a model with a worker of a distributed check. */
+  static SymmetricRun distributed(SpecSource source, Engine engine)
       throws SpecException, InterruptedException {
     List<SymmetryReport> reports = new ArrayList<>();
-    EngineResult found =
-        CheckSettings.DEFAULT
-            .with(CheckSettings.Flag.USE_SYMMETRY)
-            .withSymmetryListener(reports::add)
-            .during(check);
-    return new SymmetricRun(found.result(), reports.getFirst());
+    Result result =
+        DistributedRuns.check(source, request(engine, reports), CheckWorker::work).result();
+    return new SymmetricRun(result, reports.getFirst());
+  }
+
+  private static CheckRequest.Builder request(Engine engine, List<SymmetryReport> reports) {
+    return TestSpecs.request(Flag.USE_SYMMETRY).engine(engine).symmetryListener(reports::add);
   }
 }

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Result;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,10 +30,7 @@ class TemporalFormsTest extends SmallModelTestBase {
   @ValueSource(strings = {"Quantified", "Applied", "Local"})
   void a_nested_invariant_is_checked_as_an_invariant_on_request(String property) throws Exception {
     String config = "SPECIFICATION Spec PROPERTY " + property;
-    Result result =
-        CheckSettings.DEFAULT
-            .with(Flag.NESTED_INVARIANTS)
-            .<Result, Exception, Exception>during(() -> check(MODEL, config));
+    Result result = check(source(MODEL, config), TestSpecs.request(Flag.NESTED_INVARIANTS));
 
     assertThat(result.property()).contains(property);
     assertThat(result.violation().orElseThrow().kind()).isEqualTo(Kind.INVARIANT);

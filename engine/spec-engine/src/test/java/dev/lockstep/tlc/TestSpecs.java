@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -18,6 +21,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.function.Executable;
 
 /** Specs that several tests share, and methods that write specs and explore their states. */
@@ -174,10 +178,41 @@ public final class TestSpecs {
     return ModelChecker.check(source, Options.deterministic());
   }
 
+  /** Checks a model in the given copy of TLC. */
+  static Result check(
+      SpecSource source, Options options, Engine engine, TlcWorld copy, Consumer<TlcWorld> reusable)
+      throws SpecException, InterruptedException {
+    return search(source, options, Search.PLAIN, engine, copy, reusable).result();
+  }
+
   /** Runs a search with one worker. */
   public static EngineResult search(SpecSource source, Search search, Engine engine)
       throws SpecException, InterruptedException {
     return ModelChecker.search(source, Options.deterministic(), search, engine);
+  }
+
+  /** Runs the search of a request. */
+  public static EngineResult search(SpecSource source, CheckRequest.Builder request)
+      throws SpecException, InterruptedException {
+    return Checker.search(source, request.build()).found();
+  }
+
+  /** Runs a search in the given copy of TLC, which {@code reusable} receives if it can be reset. */
+  static EngineResult search(
+      SpecSource source,
+      Options options,
+      Search search,
+      Engine engine,
+      TlcWorld copy,
+      Consumer<TlcWorld> reusable)
+      throws SpecException, InterruptedException {
+    CheckRequest request = request().options(options).search(search).engine(engine).build();
+    return Checker.search(source, request, copy, () -> reusable.accept(copy)).found();
+  }
+
+  /** Begins a request with one worker. */
+  public static CheckRequest.Builder request(Flag... flags) {
+    return CheckRequest.builder().options(Options.deterministic()).flags(flags);
   }
 
   /** Returns the error with which a spec fails to load. */

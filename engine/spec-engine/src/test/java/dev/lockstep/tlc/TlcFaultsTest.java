@@ -8,9 +8,8 @@ import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
-import dev.lockstep.tlc.internal.settings.CheckSettings.GraphDump;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.GraphDump;
 import dev.lockstep.value.TlaValue;
 import dev.lockstep.waiting.Waiting;
 import java.lang.annotation.Retention;
@@ -20,7 +19,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -1030,8 +1028,7 @@ class TlcFaultsTest extends SmallModelTestBase {
             "VARIABLE x\nInit == x \\in 1 .. 3\nNext == x' = x + 10\nLow == x < 20",
             STEPS + "INVARIANT Low");
 
-    Result result =
-        SearchSettings.with(CheckListener.NONE, Flag.DEPTH_FIRST).during(() -> check(source));
+    Result result = check(source, TestSpecs.request(Flag.DEPTH_FIRST));
 
     assertThat(result.trace().getLast().state()).containsEntry("x", TlaValue.of(23));
   }
@@ -1045,7 +1042,7 @@ class TlcFaultsTest extends SmallModelTestBase {
         directory.resolve("After.tla"),
         "---- MODULE After ----\nEXTENDS TLC\nThree == TLCGet(\"distinct\") = 3\n====\n");
 
-    Result result = SearchSettings.withPostcondition("After!Three").during(() -> check(source));
+    Result result = check(source, TestSpecs.request().postconditions(List.of("After!Three")));
 
     assertThat(result.violation()).contains(new Violation(Kind.POSTCONDITION, "Three", ""));
   }
@@ -1221,10 +1218,10 @@ class TlcFaultsTest extends SmallModelTestBase {
     String model = "VARIABLE x\nInit == x = 0\nNext == x' = x + 1\nSmall == x < 1";
     GraphDump dump = new GraphDump(directory.resolve("Model.dot"), Set.of("dot", "constrained"));
 
-    new CheckSettings(
-            Set.of(), OptionalLong.empty(), List.of(), Optional.of(dump), CheckListener.NONE)
-        .<Long, Exception, Exception>during(() -> assertHolds(model, STEPS + " CONSTRAINT Small"));
+    Result result =
+        check(source(model, STEPS + " CONSTRAINT Small"), TestSpecs.request().dump(dump));
 
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(dump.file()).content().contains("x = 0", "x = 1", "lightyellow");
   }
 
@@ -1236,14 +1233,9 @@ class TlcFaultsTest extends SmallModelTestBase {
     Search plan = new Search.Simulation(1, 2, OptionalLong.of(1), false);
 
     long generated =
-        CheckSettings.DEFAULT
-            .with(CheckSettings.Flag.TLC_SIMULATION)
-            .with(CheckSettings.Flag.GENERATE)
-            .<Long, Exception, Exception>during(
-                () ->
-                    ModelChecker.search(source, Options.deterministic(), plan)
-                        .result()
-                        .generated());
+        TestSpecs.search(source, TestSpecs.request(Flag.TLC_SIMULATION, Flag.GENERATE).search(plan))
+            .result()
+            .generated();
 
     assertThat(generated).isEqualTo(2);
   }
@@ -1295,10 +1287,10 @@ class TlcFaultsTest extends SmallModelTestBase {
     Options options = Options.deterministic().withStop(isInStep);
     Search endless = new Search.Simulation(1, 10, OptionalLong.empty(), /* coverage= */ false);
 
-    SearchResult found =
-        SearchSettings.with(listener)
-            .<SearchResult, Exception, Exception>during(
-                () -> ModelChecker.search(source(model, "INIT Init NEXT Next"), options, endless));
+    EngineResult found =
+        TestSpecs.search(
+            source(model, "INIT Init NEXT Next"),
+            TestSpecs.request().listener(listener).options(options).search(endless));
 
     assertThat(found.result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(worker.resultNow().join(Waiting.LIMIT)).isTrue();

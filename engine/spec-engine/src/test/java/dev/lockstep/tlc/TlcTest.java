@@ -135,7 +135,7 @@ class TlcTest {
   }
 
   static Result check(SpecSource source, TlcWorld world) throws Exception {
-    return ModelChecker.check(source, Options.deterministic(), Engine.TLC, world, used -> {});
+    return TestSpecs.check(source, Options.deterministic(), Engine.TLC, world, used -> {});
   }
 
   private static byte[] module(String name, String body) {

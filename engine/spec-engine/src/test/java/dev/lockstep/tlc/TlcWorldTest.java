@@ -152,7 +152,7 @@ class TlcWorldTest {
       try (SpecFiles files = Catalog.load().extract(protocol)) {
         List<TlcWorld> reusable = new ArrayList<>();
         Result result =
-            ModelChecker.check(
+            TestSpecs.check(
                 files.model(model), Options.deterministic(), engine, world, reusable::add);
         assertThat(reusable).as("after %s", result).containsExactly(world);
         assertThat(world.restore()).as("%s leaves nothing behind", model.name()).isTrue();
@@ -253,8 +253,7 @@ class TlcWorldTest {
     List<TlcWorld> reusable = new ArrayList<>();
     assertThatExceptionOfType(SpecException.class)
         .isThrownBy(
-            () ->
-                ModelChecker.check(source, Options.deterministic(), engine, world, reusable::add));
+            () -> TestSpecs.check(source, Options.deterministic(), engine, world, reusable::add));
     return reusable;
   }
 }

@@ -154,7 +154,7 @@ class UndeclaredSymmetryTest {
   void a_distributed_check_permutes_values_of_different_kinds(Engine engine) throws Exception {
     SpecSource source = mixedSource("");
 
-    Result result = SymmetricRun.of(() -> DistributedRuns.check(source, engine)).result();
+    Result result = SymmetricRun.distributed(source, engine).result();
 
     assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(result.distinct()).isEqualTo(MIXED_CLASSES);
@@ -180,7 +180,7 @@ class UndeclaredSymmetryTest {
   void the_workers_of_a_distributed_check_use_the_same_symmetry() throws Exception {
     SpecSource source = source("", "");
 
-    SymmetricRun run = SymmetricRun.of(() -> DistributedRuns.check(source, Engine.AUTO));
+    SymmetricRun run = SymmetricRun.distributed(source, Engine.AUTO);
 
     assertThat(run.result().verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(run.result().distinct()).isEqualTo(4);

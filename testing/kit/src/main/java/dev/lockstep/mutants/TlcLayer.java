@@ -5,7 +5,9 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.OptionalInt;
 
 /**
@@ -29,7 +31,11 @@ public final class TlcLayer implements KillLayer {
             .withFingerprintBytes(1L << 25);
     Result result;
     try {
-      result = TrustedReduction.check(subject.model().source(), options);
+      result =
+          Checker.search(
+                  subject.model().source(),
+                  CheckRequest.builder().options(options).flags(Flag.TRUSTED_REDUCTION).build())
+              .result();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while TLC was checking", e);

@@ -1,11 +1,12 @@
 package dev.lockstep.tlc.engine;
 
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.loading.BundledModules;
 import dev.lockstep.tlc.engine.internal.loading.DeclaredOverride;
 import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -96,7 +97,7 @@ public final class OperatorIndex implements ITLCOverrides {
       throws IOException {
     // The operators of the CommunityModules have usable definitions, wherever their classes are.
     boolean isRequired =
-        CheckSettings.current().has(CheckSettings.Flag.REQUIRE_JAVA_OPERATORS)
+        CheckSession.request().has(CheckRequest.Flag.REQUIRE_JAVA_OPERATORS)
             && !unlisted.contains(type)
             && !BundledModules.COMMUNITY_MODULES.contains(type.getSimpleName())
             && !BundledModules.TLC_MODULES.contains(type.getSimpleName());

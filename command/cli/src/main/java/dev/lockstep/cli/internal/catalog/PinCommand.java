@@ -35,6 +35,7 @@ import dev.lockstep.site.internal.drawing.Drawings;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.trace.WholeFile;
 import dev.lockstep.verification.Answer;
 import dev.lockstep.verification.Question;
@@ -311,7 +312,8 @@ public final class PinCommand implements Callable<Integer> {
     Path folder = folder(catalog, protocol);
     try (SpecFiles files = catalog.extract(protocol)) {
       Options limits = Options.deterministic().withStop(interruption::isStopRequested);
-      checks = new CheckRunner(engine, jobs, limits, output).check(files, wanted, check -> check);
+      CheckRequest request = CheckRequest.builder().engine(engine).options(limits).build();
+      checks = new CheckRunner(request, jobs, output).check(files, wanted, check -> check);
       showChecks(protocol, checks);
       counts = counts(checks);
       if (!counts.isEmpty() && !dryRun) {

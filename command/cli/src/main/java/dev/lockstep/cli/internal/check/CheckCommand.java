@@ -26,12 +26,10 @@ import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.StepNames;
-import dev.lockstep.report.internal.ShownRun;
 import dev.lockstep.site.internal.run.CheckedModel;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.EngineResult;
-import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Search;
@@ -39,8 +37,11 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.check.AssessedSearch;
+import dev.lockstep.tlc.internal.check.Checker;
 import dev.lockstep.tlc.internal.output.Verdicts;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -161,6 +162,9 @@ public final class CheckCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // set when a verb runs
   private CheckXml verdicts;
 
+  @SuppressWarnings("NullAway.Init") // set when a verb runs
+  private CheckRequest request;
+
   /**
    * The tasks that delete checkpoints. They wait until the verdict has been printed, so that a kill
    * or a failure of the output cannot lose both the verdict and the checkpoint.
@@ -205,10 +209,8 @@ public final class CheckCommand implements Callable<Integer> {
     verdicts = new CheckXml(subject);
     int code;
     try {
-      code =
-          settings()
-              .<Integer, Exception, Exception>during(
-                  () -> searchOptions.secret.during(this::check));
+      request = commonRequest();
+      code = check();
     } catch (InputException | SpecException e) {
       InputException error =
           e instanceof SpecException failure ? InputException.of(failure) : (InputException) e;
@@ -222,15 +224,19 @@ public final class CheckCommand implements Callable<Integer> {
     return code;
   }
 
-  private CheckSettings settings() {
-    CheckSettings settings = CheckSettings.DEFAULT.withCleanup(cleanups::add);
+  private CheckRequest commonRequest() throws InputException, SpecException {
+    CheckRequest.Builder common = CheckRequest.builder().cleanup(cleanups::add);
+    engine.ifPresent(common::engine);
     if (protocol.isEmpty()) {
-      settings = symmetry.addTo(settings, output);
+      symmetry.addTo(common, output);
     }
     if (noDeadlock) {
-      settings = settings.with(CheckSettings.Flag.NO_DEADLOCK);
+      common.flags(Flag.NO_DEADLOCK);
     }
-    return allowPrograms ? settings.with(CheckSettings.Flag.RUN_PROGRAMS) : settings;
+    if (allowPrograms) {
+      common.flags(Flag.RUN_PROGRAMS);
+    }
+    return searchOptions.secret.addTo(common).build();
   }
 
   private void writeXml() {
@@ -239,10 +245,7 @@ public final class CheckCommand implements Callable<Integer> {
 
   /** Writes the page of {@code --report}, for which the spec may not start programs again. */
   private void writePage(String title, ReportFile.Content content) {
-    page.write(
-        title,
-        () -> CheckSettings.DEFAULT.<List<ShownRun>, Exception, Exception>during(content::results),
-        output);
+    page.write(title, content, output);
   }
 
   private int check() throws InputException, SpecException, InterruptedException {
@@ -354,9 +357,10 @@ public final class CheckCommand implements Callable<Integer> {
                   p ->
                       line.show(
                           p.generated(), total, CheckProgress.text(p, searchOptions.simulate)));
+      CheckRequest own = request.toBuilder().options(options).search(search).build();
       return pinned.isPresent()
-          ? PinnedCheck.search(source, pinned.get(), options, search, engine())
-          : ModelChecker.search(source, options, search, engine());
+          ? CheckRunner.search(source, pinned.get(), own)
+          : Checker.search(source, own).found();
     } catch (CheckException e) {
       reportFailure(name, e, source);
       writePage(name, () -> List.of(shown.show(e, InputException.of(e).text())));
@@ -378,7 +382,10 @@ public final class CheckCommand implements Callable<Integer> {
       ObjectNode members) {
     members.put("reason", output.phases().withCurrentPhase(cause));
     Optional<EngineResult> found =
-        check.provisional(EngineResult.class).filter(kept -> kept.result().violation().isPresent());
+        check
+            .provisional(AssessedSearch.class)
+            .map(AssessedSearch::found)
+            .filter(kept -> kept.result().violation().isPresent());
     found
         .map(EngineResult::result)
         .ifPresentOrElse(
@@ -411,7 +418,7 @@ public final class CheckCommand implements Callable<Integer> {
       symmetry.showSuggestion(output);
     }
     output.phases().begin(PhaseTracker.REPORTING);
-    outputFiles.write(source, found.result(), output, document);
+    outputFiles.write(source, request, found.result(), output, document);
   }
 
   /** Prints what is known about a model that cannot be evaluated. */
@@ -515,7 +522,8 @@ public final class CheckCommand implements Callable<Integer> {
             .filter(candidate -> nightly || candidate.time() == Model.Time.CI)
             .toList();
     int jobs = workers.orElseGet(CheckCommand::processors);
-    CheckRunner runner = new CheckRunner(engine(), jobs, options(1), output);
+    CheckRunner runner =
+        new CheckRunner(request.toBuilder().options(options(1)).build(), jobs, output);
     List<PinnedCheck> finished = new CopyOnWriteArrayList<>();
     output
         .phases()
@@ -628,10 +636,6 @@ public final class CheckCommand implements Callable<Integer> {
 
   private static String property(Verdict verdict, Optional<String> property) {
     return property.orElseGet(() -> TextFormats.word(verdict));
-  }
-
-  private Engine engine() {
-    return engine.orElseGet(Engine::defaultEngine);
   }
 
   private Options options(int threads) {

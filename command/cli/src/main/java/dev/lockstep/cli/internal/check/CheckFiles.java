@@ -12,8 +12,10 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.check.TlcCopies;
 import dev.lockstep.tlc.internal.export.DotGraph;
 import dev.lockstep.tlc.internal.export.ItfTrace;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,13 +95,19 @@ final class CheckFiles {
    *
    * @param document receives the names of the files that were written
    */
-  void write(SpecSource source, Result result, CommandOutput output, ObjectNode document) {
+  void write(
+      SpecSource source,
+      CheckRequest request,
+      Result result,
+      CommandOutput output,
+      ObjectNode document) {
     if (itf.isPresent()) {
       writeItf(itf.get(), source, result, output, document);
     }
     if (dot.isPresent()) {
       Path file = dot.get();
-      output.<RuntimeException>save(file, () -> writeDot(file, source, result, output, document));
+      output.<RuntimeException>save(
+          file, () -> writeDot(file, source, request, result, output, document));
     }
   }
 
@@ -117,9 +125,14 @@ final class CheckFiles {
   }
 
   private void writeDot(
-      Path file, SpecSource source, Result result, CommandOutput output, ObjectNode document)
+      Path file,
+      SpecSource source,
+      CheckRequest request,
+      Result result,
+      CommandOutput output,
+      ObjectNode document)
       throws IOException, InputException {
-    try (Spec spec = Spec.load(source)) {
+    try (Spec spec = TlcCopies.loadSpec(source, request)) {
       DotGraph graph = new DotGraph(spec, dotStates.orElse(DEFAULT_DOT_STATES));
       WholeFile.write(file, graph.text(result));
       document

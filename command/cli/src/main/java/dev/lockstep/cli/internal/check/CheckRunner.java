@@ -5,11 +5,12 @@ import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker.Options;
-import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.check.PinnedSearch;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,9 +32,8 @@ import java.util.function.UnaryOperator;
  */
 public final class CheckRunner {
 
-  private final Engine engine;
+  private final CheckRequest request;
   private final int jobs;
-  private final Options limits;
   private final CommandOutput output;
 
   /** The engine's result for each model, by model name. */
@@ -42,12 +42,11 @@ public final class CheckRunner {
   /**
    * Creates a runner that checks up to {@code jobs} models at a time.
    *
-   * @param limits the budget and the stop condition of each model
+   * @param request the settings of each model
    */
-  public CheckRunner(Engine engine, int jobs, Options limits, CommandOutput output) {
-    this.engine = engine;
+  public CheckRunner(CheckRequest request, int jobs, CommandOutput output) {
+    this.request = request;
     this.jobs = jobs;
-    this.limits = limits;
     this.output = output;
   }
 
@@ -63,7 +62,8 @@ public final class CheckRunner {
     int threads = Math.clamp(jobs, 1, models.size() + 1);
     output.phases().end();
     Options options =
-        limits
+        request
+            .options()
             .withWorkers(1)
             .withFingerprintBytes(Options.deterministic().fingerprintBytes() / threads);
     Map<Model, Future<PinnedCheck>> futures = new HashMap<>();
@@ -108,7 +108,7 @@ public final class CheckRunner {
       throws SpecException, InterruptedException {
     try {
       EngineResult found =
-          PinnedCheck.search(files.withInvariants(model), model, options, Search.PLAIN, engine);
+          search(files.withInvariants(model), model, request.toBuilder().options(options).build());
       engineResults.put(model.name(), found);
       return PinnedCheck.of(model, found.result(), /* deterministic= */ true);
     } catch (SpecException e) {
@@ -121,5 +121,18 @@ public final class CheckRunner {
     return models.stream()
         .sorted(Comparator.comparingLong((Model m) -> m.total().orElse(0)).reversed())
         .toList();
+  }
+
+  static EngineResult search(SpecSource source, Model model, CheckRequest request)
+      throws SpecException, InterruptedException {
+    return PinnedSearch.run(
+            source,
+            request,
+            model.verdict(),
+            result ->
+                PinnedCheck.of(model, result, request.options().workers() == 1)
+                    .differences()
+                    .isEmpty())
+        .found();
   }
 }

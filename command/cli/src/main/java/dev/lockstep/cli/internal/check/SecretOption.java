@@ -2,11 +2,11 @@ package dev.lockstep.cli.internal.check;
 
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
 /**
@@ -23,11 +23,9 @@ final class SecretOption {
               + " (default: the value of LOCKSTEP_SECRET, or else no secret).")
   Optional<Path> file = Optional.empty();
 
-  /** Runs {@code work} with the secret of the file, if one is given. */
-  <T> T during(Callable<T> work) throws Exception {
-    return file.isEmpty()
-        ? work.call()
-        : read(file.get()).<T, Exception, Exception>during(work::call);
+  /** Adds the secret of the file to a request, if a file is given. */
+  CheckRequest.Builder addTo(CheckRequest.Builder request) throws InputException, SpecException {
+    return file.isEmpty() ? request : request.secret(read(file.get()));
   }
 
   private static SharedSecret read(Path file) throws InputException, SpecException {

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.WarningPrinter;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.SymmetryReport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -25,16 +26,18 @@ final class SymmetryOption {
 
   private volatile @Nullable SymmetryReport report;
 
-  /** Returns settings with which a check uses or suggests an undeclared symmetry. */
-  CheckSettings addTo(CheckSettings settings, CommandOutput output) {
-    return (isGiven ? settings.with(CheckSettings.Flag.USE_SYMMETRY) : settings)
-        .withSymmetryListener(
-            found -> {
-              report = found;
-              if (isGiven) {
-                output.progressNote(text(found));
-              }
-            });
+  /** Makes a check use or suggest an undeclared symmetry. */
+  void addTo(CheckRequest.Builder request, CommandOutput output) {
+    if (isGiven) {
+      request.flags(Flag.USE_SYMMETRY);
+    }
+    request.symmetryListener(
+        found -> {
+          report = found;
+          if (isGiven) {
+            output.progressNote(text(found));
+          }
+        });
   }
 
   /** Adds the symmetry to the JSON document of the check, if there is anything to report. */

@@ -10,11 +10,12 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.tlc.CheckWorker;
 import dev.lockstep.tlc.CheckWorker.Job;
 import dev.lockstep.tlc.CheckWorker.Outcome;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,11 +92,8 @@ public final class WorkerCommand implements Callable<Integer> {
   @Mixin SecretOption secret = new SecretOption();
 
   @Override
-  public Integer call() throws Exception {
-    return secret.during(this::work);
-  }
-
-  private int work() throws InputException, SpecException, InterruptedException {
+  public Integer call() throws InputException, SpecException, InterruptedException {
+    CheckRequest request = secret.addTo(CheckRequest.builder()).build();
     if (fingerprints && (workers.isPresent() || !path.isEmpty())) {
       throw InputException.of(
               "--fingerprints and %s exclude each other"
@@ -116,7 +114,7 @@ public final class WorkerCommand implements Callable<Integer> {
         ProgressLine line = output.progress()) {
       line.show("waiting for the check at " + address);
       outcome =
-          CheckWorker.work(
+          Checker.work(
               new Job(
                   server,
                   threads,
@@ -126,7 +124,8 @@ public final class WorkerCommand implements Callable<Integer> {
                   interruption::isStopRequested,
                   fingerprints
                       ? OptionalLong.of(Runtime.getRuntime().maxMemory() / 2)
-                      : OptionalLong.empty()));
+                      : OptionalLong.empty()),
+              request);
     }
     if (output.isJson()) {
       ObjectNode document =

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.internal.tlc;
 
 import dev.lockstep.cli.internal.tlc.TlcOptions.TraceFile;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
-import dev.lockstep.tlc.internal.settings.CheckSettings.GraphDump;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.GraphDump;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.internal.tlc;
 
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -37,6 +39,8 @@ final class RunListener implements CheckListener {
   private final List<FailedPostcondition> postconditions = new ArrayList<>();
   private final List<String> printedWhileParsing = new ArrayList<>();
   private final Map<List<TraceStep>, TraceDescription> descriptions = new HashMap<>();
+  private final Map<Violation, Kind> refinementParts = new HashMap<>();
+  private final List<Diagnostic> warnings = new ArrayList<>();
   private ModelDescription model =
       new ModelDescription(Map.of(), List.of(), List.of(), List.of(), "", false);
   private Optional<String> parserOutput = Optional.empty();
@@ -233,10 +237,30 @@ final class RunListener implements CheckListener {
     error = Optional.of(described);
   }
 
+  @Override
+  public synchronized void warned(Diagnostic warning) {
+    warnings.add(warning);
+  }
+
+  /** Returns the warnings so far, for a check that ends without a result. */
+  synchronized List<Diagnostic> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  @Override
+  public synchronized void refinementViolated(Violation violation, Kind part) {
+    refinementParts.put(violation, part);
+  }
+
   /** Prints the violation of a result, and returns the exit code. */
   synchronized int printViolation(Result result) {
+    Violation violation = result.violation().orElseThrow();
+    Kind kind =
+        result.loopsBackTo().isPresent()
+            ? violation.kind()
+            : refinementParts.getOrDefault(violation, violation.kind());
     return new ViolationPrinter(messages, traces, model, isTemporalSafetyViolated)
-        .print(result, description(result.trace()), error, hasInitialStates);
+        .print(result, kind, description(result.trace()), error, hasInitialStates);
   }
 
   /**

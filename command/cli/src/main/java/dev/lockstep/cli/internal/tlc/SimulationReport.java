@@ -68,11 +68,6 @@ final class SimulationReport {
     }
   }
 
-  /** Returns whether a simulation has ended because it had no initial state. */
-  static boolean lacksInitialStates(Result result) {
-    return result.reason().startsWith("there is no initial state");
-  }
-
   /** Prints that there is no initial state, and returns the exit code. */
   int printNoInitialState(Result result) {
     String text = "There is no state satisfying the initial state predicate";

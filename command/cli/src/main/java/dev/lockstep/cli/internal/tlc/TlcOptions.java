@@ -1,7 +1,7 @@
 package dev.lockstep.cli.internal.tlc;
 
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
-import dev.lockstep.tlc.internal.settings.CheckSettings.GraphDump;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.GraphDump;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,11 @@
 package dev.lockstep.cli.internal.tlc;
 
 import dev.lockstep.cli.internal.tlc.TlcOptions.TraceFile;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.EngineResult;
-import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Result;
@@ -13,22 +14,22 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.check.AssessedSearch;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Checker;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import dev.lockstep.tlc.internal.settings.ModelDescription;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
@@ -198,29 +199,28 @@ final class TlcRun {
           }
         };
     try {
-      settings(listener)
-          .<Result, SpecException, InterruptedException>during(
-              () -> ModelChecker.check(source, Options.deterministic()));
+      Checker.search(source, request(listener).build());
     } catch (CancellationException expected) {
       // The listener has ended the check before its search began.
     }
     return Objects.requireNonNull(found.get());
   }
 
-  private CheckSettings settings(CheckListener listener) {
-    Set<Flag> flags = new HashSet<>(options.flags);
+  private CheckRequest.Builder request(CheckListener listener) {
+    CheckRequest.Builder request =
+        CheckRequest.builder()
+            .flags(options.flags.toArray(new Flag[0]))
+            .seed(seed)
+            .postconditions(options.postconditions)
+            .listener(listener)
+            .cleanup(cleanups::add);
+    options.dump.ifPresent(request::dump);
+    options.maxSetSize.ifPresent(request::maxSetSize);
     if (options.recover.isEmpty() && engine != Engine.TLC) {
       // Scripts pass -checkpoint for every model, including those that cannot have checkpoints.
-      flags.add(Flag.OPTIONAL_CHECKPOINTS);
+      request.flags(Flag.OPTIONAL_CHECKPOINTS);
     }
-    return new CheckSettings(
-            flags,
-            OptionalLong.of(seed),
-            options.postconditions,
-            options.dump,
-            listener,
-            options.maxSetSize)
-        .withCleanup(cleanups::add);
+    return request;
   }
 
   /** Returns whether {@code -maxSetSize} is below the limit that Lockstep's engine applies. */
@@ -228,20 +228,22 @@ final class TlcRun {
     return options.maxSetSize.orElse(Integer.MAX_VALUE) < TlcOptions.DEFAULT_MAX_SET_SIZE;
   }
 
-  private EngineResult search(SpecSource source) throws SpecException, InterruptedException {
+  private AssessedSearch search(SpecSource source) throws SpecException, InterruptedException {
     Options limits =
         Options.deterministic()
             .withWorkers(options.workers)
             .withProgress(statistics::update)
             .withStop(() -> simulation.hasFailed() || isTimeUp());
     boolean needsTlc = engine == Engine.AUTO && hasLowSetLimit();
-    EngineResult found =
-        settings(events)
-            .<EngineResult, SpecException, InterruptedException>during(
-                () -> ModelChecker.search(source, limits, plan(), needsTlc ? Engine.TLC : engine));
-    return needsTlc
-        ? new EngineResult(found.search(), Engine.TLC, Optional.of(LOW_SET_LIMIT))
-        : found;
+    AssessedSearch found =
+        Checker.search(
+            source,
+            request(events)
+                .options(limits)
+                .search(plan())
+                .engine(needsTlc ? Engine.TLC : engine)
+                .build());
+    return needsTlc ? found.asFallback(LOW_SET_LIMIT) : found;
   }
 
   /**
@@ -283,11 +285,13 @@ final class TlcRun {
             note -> messages.information(Code.CHECKPOINT, "Checkpointing of run " + note)));
   }
 
-  private int report(EngineResult found) throws IOException {
+  private int report(AssessedSearch searched) throws IOException {
+    EngineResult found = searched.found();
+    Assessment assessment = searched.assessment();
     Result result = found.result();
     statistics.update(result);
     events.endParsing();
-    boolean hasFatalWarning = Warnings.print(result.warnings(), options, messages);
+    boolean hasFatalWarning = Warnings.print(assessment.warnings(), options, messages);
     int status;
     boolean isPostcondition =
         result.violation().filter(each -> each.kind() == Kind.POSTCONDITION).isPresent();
@@ -298,10 +302,10 @@ final class TlcRun {
       events.printPostconditions();
     } else if (events.hasFailedPostcondition()) {
       status = events.printPostconditions();
-    } else if (SimulationReport.lacksInitialStates(result)) {
+    } else if (assessment.hasReason(CheckCode.NO_INITIAL_STATE)) {
       return simulation.printNoInitialState(result);
-    } else if (result.verdict() == Verdict.INCONCLUSIVE && !endedAsRequested(result)) {
-      status = printInconclusive(result);
+    } else if (result.verdict() == Verdict.INCONCLUSIVE && !endedAsRequested(assessment)) {
+      status = printInconclusive(assessment.reason().orElseThrow());
     } else if (isUnfinished(result) && !isTimeUp()) {
       status =
           messages.error(
@@ -330,7 +334,7 @@ final class TlcRun {
   private int report(SpecException failure) throws IOException {
     List<TraceStep> run = List.of();
     if (failure instanceof CheckException known) {
-      Warnings.print(known.warnings(), options, messages);
+      Warnings.print(events.warnings(), options, messages);
       run = known.run();
     }
     int status =
@@ -352,17 +356,16 @@ final class TlcRun {
   }
 
   /** Returns whether a search without a verdict has done all that the user has asked for. */
-  private boolean endedAsRequested(Result result) {
-    String reason = result.reason();
-    return (isTimeUp() && reason.equals("it was interrupted"))
+  private boolean endedAsRequested(Assessment assessment) {
+    return (isTimeUp() && assessment.hasReason(CheckCode.INTERRUPTED))
         || (options.simulation
-            && (reason.startsWith("no violation in ") || simulation.hasFailed()));
+            && (assessment.hasReason(CheckCode.SIMULATION_ENDED) || simulation.hasFailed()));
   }
 
-  private int printInconclusive(Result result) {
-    return result.reason().contains("memory ran out")
+  private int printInconclusive(Diagnostic reason) {
+    return reason.is(CheckCode.OUT_OF_MEMORY)
         ? messages.error(Code.OUT_OF_MEMORY, OUT_OF_MEMORY)
-        : messages.error(Code.GENERAL, "The check is inconclusive: " + result.reason());
+        : messages.error(Code.GENERAL, "The check is inconclusive: " + reason.text());
   }
 
   private void printSuccess(Result result) {

@@ -32,16 +32,17 @@ final class ViolationPrinter {
   /**
    * Prints the violation of a result, and returns the exit code.
    *
+   * @param kind the kind of the violation or, for a refinement, of its false part
    * @param error the last evaluation error, which describes a false assertion
    * @param hasInitialStates whether all initial states have been computed and checked
    */
   int print(
       Result result,
+      Kind kind,
       TraceDescription trace,
       Optional<ErrorDescription> error,
       boolean hasInitialStates) {
     Violation violation = result.violation().orElseThrow();
-    Kind kind = kind(violation, result);
     String name = label(kind, violation.property());
     return switch (kind) {
       case INVARIANT ->
@@ -69,20 +70,6 @@ final class ViolationPrinter {
                   trace,
                   hasInitialStates);
     };
-  }
-
-  /** Returns the kind of a violation. TLC reports a refinement by the part of it that is false. */
-  private static Kind kind(Violation violation, Result result) {
-    if (violation.kind() != Kind.REFINEMENT || result.loopsBackTo().isPresent()) {
-      return violation.kind();
-    }
-    if (violation.detail().startsWith("the last state")) {
-      return Kind.INVARIANT;
-    }
-    if (violation.detail().startsWith("the first state")) {
-      return Kind.INITIAL_PROPERTY;
-    }
-    return violation.detail().startsWith("the last step") ? Kind.ACTION_PROPERTY : Kind.REFINEMENT;
   }
 
   /** Returns TLC's name of the violated part of a property, if only one part can be meant. */

@@ -17,7 +17,8 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.PinnedSearch;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -116,22 +117,17 @@ class ResumedCheckTest {
   void a_model_that_should_be_violated_keeps_its_checkpoint_until_the_cleanup() throws Exception {
     Model pinned = Catalog.load().protocol("two-phase-commit").model("probe-blocked");
     List<Runnable> cleanups = new ArrayList<>();
-    Options options = Options.deterministic();
+    CheckRequest request =
+        CheckRequest.builder()
+            .options(Options.deterministic())
+            .search(search(/* recover= */ true))
+            .engine(Engine.LOCKSTEP)
+            .cleanup(cleanups::add)
+            .build();
 
     // With this engine, the first search is the last one.
     assertThatExceptionOfType(SpecException.class)
-        .isThrownBy(
-            () ->
-                CheckSettings.DEFAULT
-                    .withCleanup(cleanups::add)
-                    .<EngineResult, SpecException, InterruptedException>during(
-                        () ->
-                            PinnedCheck.search(
-                                source,
-                                pinned,
-                                options,
-                                search(/* recover= */ true),
-                                Engine.LOCKSTEP)))
+        .isThrownBy(() -> PinnedSearch.run(source, request, pinned.verdict(), result -> false))
         .withMessageContaining("pinned violation");
 
     assertThat(folder.resolve("checkpoint-1")).exists();

@@ -14,12 +14,15 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.check.TlcCopies;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
+import dev.lockstep.tlc.internal.settings.FileOverlay;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import dev.lockstep.tlc.internal.term.Term.Place;
-import dev.lockstep.tlc.internal.term.UncheckedAssumptions;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,6 +66,11 @@ final class TlcModel implements AutoCloseable {
   private boolean skippedAssumptions;
   private boolean narrowed;
   private boolean bounded;
+
+  /**
+   * Receives the spec's output, which is for states of our choice and must not replace the user's.
+   */
+  private final FileOverlay files = new FileOverlay();
 
   /**
    * Loads the model, and throws an exception if TLC rejects it, for example because an assumption
@@ -136,6 +144,7 @@ final class TlcModel implements AutoCloseable {
       this.spec = load(text, config.source(), configText);
     } catch (SpecException | RuntimeException e) {
       directory.close();
+      files.close();
       throw e;
     }
     try {
@@ -157,14 +166,15 @@ final class TlcModel implements AutoCloseable {
   /** Loads the model, and tries again without TLC's check if an assumption may be beyond TLC. */
   private Spec load(SmallModelWriter text, SpecSource source, String config) throws SpecException {
     SpecSource generated = write(text.moduleText(), source, config);
+    CheckRequest.Builder request = CheckRequest.builder().overlay(files);
     try {
-      return Spec.load(generated);
+      return TlcCopies.loadSpec(generated, request.build());
     } catch (SpecException refused) {
       if (solver.isEmpty() || assumptions().stream().noneMatch(TlcModel::isAboutInfiniteSet)) {
         throw refused;
       }
       skippedAssumptions = true;
-      return UncheckedAssumptions.load(generated);
+      return TlcCopies.loadSpec(generated, request.flags(Flag.UNCHECKED_ASSUMPTIONS).build());
     }
   }
 
@@ -523,5 +533,6 @@ final class TlcModel implements AutoCloseable {
   public void close() {
     spec.close();
     directory.close();
+    files.close();
   }
 }

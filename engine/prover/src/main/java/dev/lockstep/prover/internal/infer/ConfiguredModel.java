@@ -7,6 +7,9 @@ import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.FileOverlay;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -128,7 +131,8 @@ final class ConfiguredModel {
 
   private Optional<ModelChecker.Result> search(ModelChecker.Options limits, Search kind)
       throws InterruptedException {
-    try {
+    // The output of this check must not replace the user's files.
+    try (FileOverlay files = new FileOverlay()) {
       Configuration config =
           Configuration.of(spec)
               .checking(goal.invariants(), goal.properties(), /* deadlock= */ false);
@@ -138,7 +142,9 @@ final class ConfiguredModel {
       SpecSource model =
           new SpecSource(spec.module(), spec.directories(), spec.configName(), config.text());
       listener.onProgress("checking the configured model", 0, 0);
-      return Optional.of(ModelChecker.search(model, limits, kind).result());
+      CheckRequest request =
+          CheckRequest.builder().options(limits).search(kind).overlay(files).build();
+      return Optional.of(Checker.search(model, request).result());
     } catch (SpecException cannotBeChecked) {
       // A proof needs neither values for all constants nor a spec that TLC can evaluate.
       return Optional.empty();

@@ -1,8 +1,6 @@
 package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.FileOverlay;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -13,23 +11,16 @@ import java.util.concurrent.ThreadFactory;
 /**
  * A thread pool with the large stacks that deeply nested formulas need. Tasks start in the order of
  * their submission.
- *
- * <p>On these threads, a spec writes only to temporary copies of its files. The prover evaluates it
- * with constants and states of its own choice, and that output must not replace the user's.
  */
 public final class ProverThreadPool implements AutoCloseable {
   private static final long STACK_BYTES = 512L << 20;
 
   private final ExecutorService threads;
-  private final FileOverlay files = new FileOverlay();
 
   public ProverThreadPool(int count) {
     ThreadFactory factory =
         Thread.ofPlatform().daemon().name("lockstep-prover").stackSize(STACK_BYTES).factory();
-    // A thread inherits the settings under which it is created.
-    CheckSettings settings = CheckSettings.current().withOverlay(files);
-    threads =
-        Executors.newFixedThreadPool(count, task -> settings.during(() -> factory.newThread(task)));
+    threads = Executors.newFixedThreadPool(count, factory);
   }
 
   <T> Future<T> start(Callable<T> task) {
@@ -59,6 +50,5 @@ public final class ProverThreadPool implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
-    files.close();
   }
 }

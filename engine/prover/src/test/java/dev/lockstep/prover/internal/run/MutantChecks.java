@@ -13,7 +13,9 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import dev.lockstep.value.TlaValue;
@@ -91,7 +93,11 @@ final class MutantChecks {
             .withBudget(SEARCH_BUDGET)
             .withMaxStates(Math.max(100_000, 20 * originalStates));
     try {
-      return Optional.of(TrustedReduction.check(mutant, limits));
+      return Optional.of(
+          Checker.search(
+                  mutant,
+                  CheckRequest.builder().options(limits).flags(Flag.TRUSTED_REDUCTION).build())
+              .result());
     } catch (SpecException cannotEvaluate) {
       // A mutant may cause an evaluation error, but one that cannot be parsed must fail the test.
       var unused = ModuleTrees.parse(mutant.module(), mutant.directories(), Map.of());

@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.patch;
 
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.lang.reflect.Method;
 import java.util.HashSet;
 import java.util.List;
@@ -85,7 +85,7 @@ final class NestedSpec {
             Context.class,
             SUBSTITUTIONS);
     List<ContextualFormula> parts =
-        new NestedSpec(spec, CheckSettings.current().has(Flag.NESTED_INVARIANTS))
+        new NestedSpec(spec, CheckSession.request().has(Flag.NESTED_INVARIANTS))
             .parts(conjunct, context, substitutions);
     if (parts == null) {
       return false;

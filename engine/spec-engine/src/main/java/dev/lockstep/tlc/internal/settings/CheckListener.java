@@ -1,6 +1,8 @@
 package dev.lockstep.tlc.internal.settings;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -43,7 +45,7 @@ public interface CheckListener {
   default void initialStatesComputed(long generated, long distinct) {}
 
   /**
-   * Called before an exhaustive search with {@link CheckSettings.Flag#TLC_COVERAGE} begins, and
+   * Called before an exhaustive search with {@link CheckRequest.Flag#TLC_COVERAGE} begins, and
    * again if the check falls back to TLC.
    *
    * @param counts returns the counts so far. Any thread may call it, during the search or after it
@@ -54,7 +56,7 @@ public interface CheckListener {
   default void simulationStarted(SimulationStatistics statistics) {}
 
   /**
-   * Called when a behaviour of a {@link CheckSettings.Flag#TLC_SIMULATION} has ended without a
+   * Called when a behaviour of a {@link CheckRequest.Flag#TLC_SIMULATION} has ended without a
    * violation.
    *
    * @param index the number of earlier behaviours of the same worker
@@ -110,4 +112,14 @@ public interface CheckListener {
    * 1.8 treats that as a violation of safety.
    */
   default void temporalSafetyViolated() {}
+
+  /** Called once for each warning about the model. */
+  default void warned(Diagnostic warning) {}
+
+  /**
+   * Called when a finite run violates a refinement, which TLC reports by the part that is false.
+   *
+   * @param part the kind of that part of the refined spec
+   */
+  default void refinementViolated(Violation violation, ModelChecker.Kind part) {}
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.SourceEncoding;
-import dev.lockstep.tlc.internal.TimeLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -17,9 +16,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that the processes of a distributed check prove to each other. It reaches them through
- * the calling thread (see {@link #during}) or the environment, so that the released signatures need
- * not mention it. Instances are immutable and thread-safe.
+ * The secret that the processes of a distributed check prove to each other. Instances are immutable
+ * and thread-safe.
  */
 public final class SharedSecret {
 
@@ -32,8 +30,6 @@ public final class SharedSecret {
   private static final int MAX_BYTES = 4096;
   private static final String ALGORITHM = "HmacSHA256";
   private static final String ADVICE = "`openssl rand -hex 32` prints a good secret";
-  private static final InheritableThreadLocal<SharedSecret> CURRENT =
-      new InheritableThreadLocal<>();
 
   private final SecretKeySpec key;
 
@@ -80,22 +76,9 @@ public final class SharedSecret {
     return new SpecException(origin, 0, 0, reason + "; " + ADVICE, null);
   }
 
-  /** Returns the secret of the calling thread, or else that of the environment. */
-  public static Optional<SharedSecret> current() throws SpecException {
-    SharedSecret secret = CURRENT.get();
-    return secret != null ? Optional.of(secret) : ofVariable(System.getenv(VARIABLE));
-  }
-
-  /** Runs {@code work} with this secret. It also applies in the threads that the work starts. */
-  public <T, A extends Exception, B extends Exception> T during(TimeLimit.Work<T, A, B> work)
-      throws A, B {
-    SharedSecret outer = CURRENT.get();
-    CURRENT.set(this);
-    try {
-      return work.run();
-    } finally {
-      CURRENT.set(outer);
-    }
+  /** Returns the secret of a request, or else that of the environment. */
+  public static Optional<SharedSecret> of(CheckRequest request) throws SpecException {
+    return request.secret().isPresent() ? request.secret() : ofVariable(System.getenv(VARIABLE));
   }
 
   /** Returns the message authentication code of the concatenation of the parts. */

@@ -14,7 +14,7 @@ public interface SimulationStatistics {
 
   /**
    * Returns a graph in the DOT language that shows how often one action has followed another. The
-   * steps are counted only with the flag {@link CheckSettings.Flag#ACTION_GRAPH}.
+   * steps are counted only with the flag {@link CheckRequest.Flag#ACTION_GRAPH}.
    *
    * @param withArguments whether an action has a node for each value of its constant arguments
    */

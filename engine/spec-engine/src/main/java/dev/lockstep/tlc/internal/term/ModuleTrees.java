@@ -2,7 +2,7 @@ package dev.lockstep.tlc.internal.term;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import java.lang.reflect.Method;
+import dev.lockstep.tlc.internal.check.TlcCopies;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,26 +23,7 @@ public final class ModuleTrees {
   public static ModuleTree parse(
       String module, List<Path> directories, Map<String, String> overrides) throws SpecException {
     SpecSource source = new SpecSource(module, directories, "the overrides", "");
-    try {
-      // Use reflection, because a public class in that package would become API that has to be
-      // kept.
-      Method read =
-          Class.forName("dev.lockstep.tlc.TlcWorld")
-              .getDeclaredMethod("read", String.class, List.class, Object[].class);
-      read.setAccessible(true);
-      return (ModuleTree)
-          read.invoke(
-              null,
-              "ModuleReader",
-              List.of(SpecSource.class, Map.class),
-              new Object[] {source, overrides});
-    } catch (ReflectiveOperationException e) {
-      switch (e.getCause()) {
-        case SpecException refused -> throw refused;
-        case RuntimeException failure -> throw failure;
-        case Error failure -> throw failure;
-        case null, default -> throw new LinkageError("the engine cannot be reached", e);
-      }
-    }
+    return (ModuleTree)
+        TlcCopies.read("ModuleReader", List.of(SpecSource.class, Map.class), source, overrides);
   }
 }

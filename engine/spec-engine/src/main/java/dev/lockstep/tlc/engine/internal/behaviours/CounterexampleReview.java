@@ -5,7 +5,6 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.behaviours.BehaviourGraph.Behaviour;
@@ -20,6 +19,8 @@ import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +84,8 @@ public final class CounterexampleReview {
   }
 
   /** Returns the {@link #correction} of a search result, or the result itself if it needs none. */
-  public Result review(Result found, List<TLCState> run, Progress counts) throws SpecException {
+  public Conclusion review(Conclusion found, List<TLCState> run, Progress counts)
+      throws SpecException {
     Optional<Violation> violation = found.violation();
     return violation.isEmpty() ? found : correction(violation.get(), run, counts).orElse(found);
   }
@@ -94,7 +96,7 @@ public final class CounterexampleReview {
    * @param run the states from an initial state to the violation, or an empty list if they are not
    *     known
    */
-  public Optional<Result> correction(Violation violation, List<TLCState> run, Progress counts)
+  public Optional<Conclusion> correction(Violation violation, List<TLCState> run, Progress counts)
       throws SpecException {
     boolean isAboutRun =
         violation.kind() != Kind.ASSUMPTION && violation.kind() != Kind.POSTCONDITION;
@@ -123,19 +125,19 @@ public final class CounterexampleReview {
     } catch (UndecidedException e) {
       reason = e.getMessage();
     } catch (OutOfMemoryError e) {
-      reason = "memory ran out";
+      reason = CheckCode.MEMORY_RAN_OUT.text();
     } catch (RuntimeException | StackOverflowError e) {
       reason =
           isCancelled.getAsBoolean() ? "it was ended early" : undecidedBecauseOf(e).getMessage();
     }
     return Optional.of(
         StepChecker.noViolation(counts)
-            .inconclusive(
+            .inconclusive(CheckCode.MACHINE_CLOSURE.with(
                 "%s, but it is not known whether a behaviour with the conjunct does: %s. To see the run, leave the conjunct out"
-                    .formatted(found, reason)));
+                    .formatted(found, reason))));
   }
 
-  private Optional<Result> decide(List<TLCState> run, String found)
+  private Optional<Conclusion> decide(List<TLCState> run, String found)
       throws UndecidedException, SpecException {
     long limit = Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
     long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
@@ -239,7 +241,7 @@ public final class CounterexampleReview {
             .formatted(EvaluationFailure.toSingleLine(StepChecker.tlcMessage(cause))));
   }
 
-  Result safetyViolation(Behaviour behaviour, Progress counts)
+  Conclusion safetyViolation(Behaviour behaviour, Progress counts)
       throws SpecException, UndecidedException {
     List<TLCState> run = behaviour.states().subList(0, behaviour.violatesAt() + 1);
     List<TLCState> before = run.subList(0, run.size() - 1);
@@ -262,7 +264,7 @@ public final class CounterexampleReview {
     throw new UndecidedException("a property has different values when it is evaluated again");
   }
 
-  Result livenessViolation(Behaviour behaviour, Progress counts) {
+  Conclusion livenessViolation(Behaviour behaviour, Progress counts) {
     List<TLCState> run = behaviour.states();
     int loop = behaviour.loopsBackTo();
     Violation violation =
@@ -283,33 +285,33 @@ public final class CounterexampleReview {
    * often forbid a step that a fairness condition requires, and so rule out a run that shows a real
    * bug. Such a model must not get the verdict <i>holds</i>.
    */
-  private Result resultWithoutViolation(
+  private Conclusion resultWithoutViolation(
       BehaviourGraph graph, String found, boolean requiresActions) {
     String ruledOut = found + ", but no behaviour with the conjunct does";
     if (!isExhaustive) {
       return StepChecker.noViolation(graph.counts())
-          .inconclusive(ruledOut + "; the simulation ended at that run");
+          .inconclusive(CheckCode.MACHINE_CLOSURE.with(ruledOut + "; the simulation ended at that run"));
     }
     if (graph.find(LtlFormula.TRUE).isEmpty()) {
       return StepChecker.noViolation(graph.counts())
-          .inconclusive(
+          .inconclusive(CheckCode.MACHINE_CLOSURE.with(
               "the specification allows no behaviour at all; "
                   + found
-                  + ". To see the run, leave the conjunct out");
+                  + ". To see the run, leave the conjunct out"));
     }
     if (requiresActions && !isSafeWithoutActions(graph.size())) {
       return StepChecker.noViolation(graph.counts())
-          .inconclusive(
+          .inconclusive(CheckCode.MACHINE_CLOSURE.with(
               ruledOut
                   + ". That may be due to a bound of the model, if the conjunct asks for a step"
-                  + " that the bound forbids. To see the run, leave the conjunct out");
+                  + " that the bound forbids. To see the run, leave the conjunct out"));
     }
-    spec.diagnostics().warn("the specification is not machine closed: " + ruledOut);
+    spec.diagnostics().warn(CheckCode.MACHINE_CLOSURE.with("the specification is not machine closed: " + ruledOut));
     spec.postconditionNames()
         .forEach(
             name ->
                 spec.diagnostics()
-                    .warn(name + " was not checked, since TLC's search ended at that run"));
+                    .warn(CheckCode.UNCHECKED_PROPERTY.with(name + " was not checked, since TLC's search ended at that run")));
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
     return StepChecker.noViolation(graph.counts());
   }

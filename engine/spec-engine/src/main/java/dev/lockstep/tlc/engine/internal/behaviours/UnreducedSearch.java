@@ -2,11 +2,11 @@ package dev.lockstep.tlc.engine.internal.behaviours;
 
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.behaviours.BehaviourGraph.Behaviour;
 import dev.lockstep.tlc.engine.internal.checking.StateSize;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.internal.check.Conclusion;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -44,7 +44,7 @@ public final class UnreducedSearch {
    * @param counts the counts to put into the result
    * @throws CancellationException if the check has been cancelled
    */
-  public Optional<Result> findViolation(long maxStates, Progress counts) {
+  public Optional<Conclusion> findViolation(long maxStates, Progress counts) {
     long limit =
         Math.min(
             maxStates, Runtime.getRuntime().maxMemory() / CounterexampleReview.BYTES_PER_STATE);
@@ -72,7 +72,7 @@ public final class UnreducedSearch {
     return graph.size() > limit || graph.totalSize() > limit * USUAL_STATE_SIZE;
   }
 
-  private Optional<Result> safetyViolation(Behaviour behaviour, Progress counts) {
+  private Optional<Conclusion> safetyViolation(Behaviour behaviour, Progress counts) {
     try {
       return Optional.of(review.safetyViolation(behaviour, counts));
     } catch (SpecException | CounterexampleReview.UndecidedException e) {

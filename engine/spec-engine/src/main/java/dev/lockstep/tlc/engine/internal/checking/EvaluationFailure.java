@@ -1,8 +1,10 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,9 +94,6 @@ public final class EvaluationFailure {
               + "|\\(StatePool(?:Reader|Writer)\\.run\\)"
               + "|error (?:reading|writing) the queue of unexplored states)\\s*:\\s*(.+)");
 
-  /** The start of the reason for an inconclusive verdict if TLC cannot use its own files. */
-  public static final String FILE_FAILURE_PREFIX = "TLC cannot use its files: ";
-
   /** The message for a stack overflow. */
   public static final String STACK_OVERFLOW_MESSAGE =
       "a definition recurses without end, or too deeply for Java's stack: enlarge the stack with"
@@ -152,12 +151,12 @@ public final class EvaluationFailure {
    * Returns the reason for an inconclusive verdict if TLC cannot use its own files, for example
    * because the disk is full.
    */
-  public static Optional<String> fileFailure(List<String> errors) {
+  public static Optional<Diagnostic> fileFailure(List<String> errors) {
     return errors.stream()
         .filter(error -> assertionMessage(List.of(error)).isEmpty())
         .flatMap(error -> FILES.matcher(error).results())
         .findFirst()
-        .map(found -> FILE_FAILURE_PREFIX + found.group(1));
+        .map(found -> CheckCode.fileFailure(found.group(1)));
   }
 
   /**

@@ -1,14 +1,15 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,18 +41,23 @@ public final class LivenessUnderReduction {
     }
     if (tool.hasSymmetry()
         && mayKeepSymmetry
-        && CheckSettings.current().has(Flag.SYMMETRY_WITH_LIVENESS)) {
-      spec.diagnostics().warn(CheckSettings.SYMMETRY_WITH_LIVENESS_WARNING);
+        && CheckSession.request().has(Flag.SYMMETRY_WITH_LIVENESS)) {
+      spec.diagnostics()
+          .warn(
+              CheckCode.LIVENESS_WITH_SYMMETRY.with(
+                  "temporal properties were checked under SYMMETRY, which can hide violations of"
+                      + " them"));
     } else if (tool.hasSymmetry()) {
       disableSymmetry(tool.getModelConfig());
       spec.diagnostics()
           .warn(
-              "SYMMETRY is left out, because it can hide violations of a temporal property; use it"
-                  + " in a configuration without temporal properties");
+              CheckCode.SYMMETRY_DROPPED.with(
+                  "SYMMETRY is left out, because it can hide violations of a temporal property; use"
+                      + " it in a configuration without temporal properties"));
     }
     // Not every release of TLC gives this warning itself.
     if (tool.hasStateOrActionConstraints()) {
-      spec.diagnostics().warn(TlcWarnings.WITHIN_CONSTRAINTS);
+      spec.diagnostics().warn(TlcWarnings.withinConstraints());
     }
   }
 
@@ -60,8 +66,9 @@ public final class LivenessUnderReduction {
     disableSymmetry(spec.tool().getModelConfig());
     spec.diagnostics()
         .warn(
-            "the search under SYMMETRY found a loop that may not be real, so the model was checked"
-                + " again without SYMMETRY");
+            CheckCode.SYMMETRY_DROPPED.with(
+                "the search under SYMMETRY found a loop that may not be real, so the model was"
+                    + " checked again without SYMMETRY"));
   }
 
   /**
@@ -69,7 +76,7 @@ public final class LivenessUnderReduction {
    * the first search was complete, the result gets that search's counts, which are the ones that
    * TLC reports.
    */
-  public static Result withReducedCounts(Result result, Progress reduced) {
+  public static Conclusion withReducedCounts(Conclusion result, Progress reduced) {
     return result.verdict() == Verdict.HOLDS && reduced.queued() == 0
         ? StepChecker.noViolation(reduced)
         : result;
@@ -86,8 +93,9 @@ public final class LivenessUnderReduction {
       if (property != null && property.getBody().getLevel() <= LevelConstants.VariableLevel) {
         spec.diagnostics()
             .warn(
-                "%s is a PROPERTY without a temporal operator, so it was only checked in the first state of each run: an INVARIANT is checked in every state"
-                    .formatted(name));
+                CheckCode.UNCHECKED_PROPERTY.with(
+                    "%s is a PROPERTY without a temporal operator, so it was only checked in the first state of each run: an INVARIANT is checked in every state"
+                        .formatted(name)));
       }
     }
   }
@@ -97,9 +105,10 @@ public final class LivenessUnderReduction {
     if (counts.distinct() == 0 && !spec.variables().isEmpty()) {
       spec.diagnostics()
           .warn(
-              counts.generated() == 0
-                  ? "the spec has no initial state, so every property holds vacuously"
-                  : "no initial state satisfies the constraints, so no step was checked");
+              CheckCode.NO_INITIAL_STATE.with(
+                  counts.generated() == 0
+                      ? "the spec has no initial state, so every property holds vacuously"
+                      : "no initial state satisfies the constraints, so no step was checked"));
     }
   }
 
@@ -108,11 +117,12 @@ public final class LivenessUnderReduction {
     FastTool tool = spec.tool();
     spec.diagnostics()
         .warn(
-            "no run can break %s: either it is true of every run, or no run satisfies the fairness of the spec"
-                .formatted(
-                    Arrays.stream(tool.getImpliedTemporalNames())
-                        .distinct()
-                        .collect(Collectors.joining(" and "))));
+            CheckCode.VACUOUS_PROPERTY.with(
+                "no run can break %s: either it is true of every run, or no run satisfies the fairness of the spec"
+                    .formatted(
+                        Arrays.stream(tool.getImpliedTemporalNames())
+                            .distinct()
+                            .collect(Collectors.joining(" and ")))));
     TlcInternals.set(
         SpecProcessor.class, "impliedTemporals", tool.getSpecProcessor(), new Action[0]);
     TlcInternals.set(
@@ -129,8 +139,9 @@ public final class LivenessUnderReduction {
     if (step < last && spec.tool().getViewSpec() != null) {
       spec.diagnostics()
           .warn(
-              "the run comes back to step %d up to the VIEW: the variables that the view leaves out may differ"
-                  .formatted(step));
+              CheckCode.INEXACT_COUNTEREXAMPLE.with(
+                  "the run comes back to step %d up to the VIEW: the variables that the view leaves out may differ"
+                      .formatted(step)));
     }
   }
 

@@ -3,12 +3,13 @@ package dev.lockstep.tlc.engine.internal.checking;
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Tlc;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.interpreted.ExternalInputs;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
 import dev.lockstep.tlc.internal.SourceDigest;
 import dev.lockstep.tlc.internal.released.ReleasedTexts;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ public final class ModelDigests {
     parts.put(TLC, tlc());
     parts.put("the root module", digest(source.module()));
     parts.put(CONFIGURATION, digest(source.config()));
-    if (CheckSettings.current().has(CheckSettings.Flag.NO_DEADLOCK)) {
+    if (CheckSession.request().has(CheckRequest.Flag.NO_DEADLOCK)) {
       parts.put(NO_DEADLOCK, digest(NO_DEADLOCK));
     }
     ModelReductions.extension(spec.tool()).ifPresent(sets -> parts.put(SYMMETRY, digest(sets)));

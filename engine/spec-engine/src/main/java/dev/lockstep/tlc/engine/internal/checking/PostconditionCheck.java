@@ -3,9 +3,10 @@ package dev.lockstep.tlc.engine.internal.checking;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.List;
 import java.util.Optional;
 import tla2sany.semantic.OpDefNode;
@@ -52,9 +53,11 @@ public final class PostconditionCheck {
           .ifPresent(
               failed ->
                   spec.diagnostics()
-                      .warn("the postcondition %s is also false".formatted(failed.property())));
+                      .warn(
+                          CheckCode.POSTCONDITION_FAILED.with(
+                              "the postcondition %s is also false".formatted(failed.property()))));
     } catch (SpecException e) {
-      spec.diagnostics().warn(String.valueOf(e.getMessage()));
+      spec.diagnostics().warn(CheckCode.POSTCONDITION_FAILED.with(String.valueOf(e.getMessage())));
     }
   }
 
@@ -96,7 +99,7 @@ public final class PostconditionCheck {
   }
 
   private static void announce(OpDefNode definition, Optional<String> error) {
-    CheckSettings.current()
+    CheckSession.request()
         .listener()
         .postconditionFailed(
             definition.getName().toString(), definition.getBody().getLocation().toString(), error);

@@ -2,9 +2,9 @@ package dev.lockstep.tlc.engine.internal.checking;
 
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Printed;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.BufferedWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ public final class PrintBuffer extends BufferedWriter {
       expected.computeIfPresent(hash, (key, count) -> count == 1 ? null : count - 1);
     } else {
       // TLC formats a value only if it prints to the console, and not to a writer like this one.
-      listener.printed(CheckSettings.current().has(Flag.WRAP_PRINTED) ? Values.ppr(text) : text);
+      listener.printed(CheckSession.request().has(Flag.WRAP_PRINTED) ? Values.ppr(text) : text);
     }
   }
 

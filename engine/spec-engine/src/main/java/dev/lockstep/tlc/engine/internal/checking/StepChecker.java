@@ -1,20 +1,20 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
 import dev.lockstep.value.TlaValue;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -245,8 +245,9 @@ public final class StepChecker {
       hasWarnedOfInitialState = true;
       spec.diagnostics()
           .warn(
-              "an initial state does not satisfy the initial condition of a property. As in TLC, a"
-                  + " simulation does not count that as a violation");
+              CheckCode.UNCHECKED_PROPERTY.with(
+                  "an initial state does not satisfy the initial condition of a property. As in"
+                      + " TLC, a simulation does not count that as a violation"));
     }
     try {
       return tool.isInModel(state);
@@ -379,7 +380,7 @@ public final class StepChecker {
    *     past the end of {@code before}
    * @throws SpecException if a formula cannot be evaluated
    */
-  public Result result(
+  public Conclusion result(
       CheckFailure finding,
       List<TLCState> before,
       IntFunction<Optional<ActionCall>> action,
@@ -398,7 +399,7 @@ public final class StepChecker {
     }
     List<String> errors = List.of(tlcMessage(cause));
     if (EvaluationFailure.isOutOfMemory(errors)) {
-      return noViolation(counts).inconclusive("memory ran out");
+      return noViolation(counts).inconclusive(CheckCode.MEMORY_RAN_OUT);
     }
     new TlcDescriptions(spec).error(errors, run, "", cause);
     List<Place> evaluating =
@@ -415,7 +416,7 @@ public final class StepChecker {
   }
 
   /** Returns the result for an infinite run that violates a temporal property. */
-  public Result result(
+  public Conclusion result(
       Violation violation,
       List<TLCState> run,
       int loopsBackTo,
@@ -429,7 +430,7 @@ public final class StepChecker {
    * Returns the result for a failed check whose run is not known, or empty if the failure is not a
    * violation.
    */
-  public Optional<Result> resultWithoutRun(CheckFailure finding, Progress counts) {
+  public Optional<Conclusion> resultWithoutRun(CheckFailure finding, Progress counts) {
     return Optional.ofNullable(finding.violation)
         .map(violation -> resultWithoutRun(violation, counts));
   }
@@ -438,8 +439,9 @@ public final class StepChecker {
    * Returns the result of a search that was stopped before it had reconstructed the run to its
    * violation.
    */
-  public static Result resultWithoutRun(Violation violation, Progress counts) {
-    List<String> warnings = List.of(EvaluationFailure.NO_RUN_WARNING);
+  public static Conclusion resultWithoutRun(Violation violation, Progress counts) {
+    List<Diagnostic> warnings =
+        List.of(CheckCode.INEXACT_COUNTEREXAMPLE.with(EvaluationFailure.NO_RUN_WARNING));
     return result(Optional.of(violation), List.of(), OptionalInt.empty(), warnings, counts);
   }
 
@@ -456,34 +458,23 @@ public final class StepChecker {
    * Returns the result <i>holds</i> for a search that found no violation. The caller must weaken it
    * if the search was incomplete.
    */
-  public static Result noViolation(Progress counts) {
+  public static Conclusion noViolation(Progress counts) {
     return result(Optional.empty(), List.of(), OptionalInt.empty(), List.of(), counts);
   }
 
   /** Returns the result for a violation with its counterexample, whose last state may loop back. */
-  public static Result violated(
+  public static Conclusion violated(
       Violation violation, List<TraceStep> trace, OptionalInt loop, Progress counts) {
     return result(Optional.of(violation), trace, loop, List.of(), counts);
   }
 
-  private static Result result(
+  private static Conclusion result(
       Optional<Violation> violation,
       List<TraceStep> trace,
       OptionalInt loop,
-      List<String> warnings,
+      List<Diagnostic> warnings,
       Progress counts) {
-    return new Result(
-        violation.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS,
-        violation,
-        trace,
-        loop,
-        "",
-        counts.generated(),
-        counts.distinct(),
-        counts.depth(),
-        Duration.ZERO,
-        warnings,
-        Printed.NOTHING);
+    return new Conclusion(violation, trace, loop, Optional.empty(), warnings, counts);
   }
 
   private List<TraceStep> trace(List<TLCState> run, IntFunction<Optional<ActionCall>> action) {

@@ -3,9 +3,10 @@ package dev.lockstep.tlc.engine.internal.checking;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import dev.lockstep.tlc.internal.settings.ModelDescription;
 import dev.lockstep.tlc.internal.settings.ModelDescription.PropertyPart;
@@ -54,7 +55,7 @@ public final class TlcDescriptions {
 
   private final LoadedSpec spec;
   private final FastTool tool;
-  private final CheckSettings settings = CheckSettings.current();
+  private final CheckRequest request = CheckSession.request();
 
   /** The latest binding of each name. Most steps leave most variables unchanged. */
   private final Map<String, Binding> latestBindings = new ConcurrentHashMap<>();
@@ -67,10 +68,10 @@ public final class TlcDescriptions {
 
   /** Applies the settings that TLC keeps in static fields, and describes the loaded model. */
   public void modelLoaded() {
-    if (!settings.has(Flag.DESCRIBE)) {
+    if (!request.has(Flag.DESCRIBE)) {
       return;
     }
-    TLCGlobals.expand = !settings.has(Flag.TERSE);
+    TLCGlobals.expand = !request.has(Flag.TERSE);
     Map<String, String> files = new LinkedHashMap<>();
     for (ModuleNode module :
         tool.getSpecProcessor().getSpecObj().getExternalModuleTable().getModuleNodes()) {
@@ -81,7 +82,7 @@ public final class TlcDescriptions {
     addParts(parts, Kind.INVARIANT, tool.getInvariants(), tool.getInvNames());
     addParts(parts, Kind.INITIAL_PROPERTY, tool.getImpliedInits(), tool.getImpliedInitNames());
     addParts(parts, Kind.ACTION_PROPERTY, tool.getImpliedActions(), tool.getImpliedActNames());
-    settings
+    request
         .listener()
         .loaded(
             new ModelDescription(
@@ -119,7 +120,7 @@ public final class TlcDescriptions {
    */
   public List<TraceStep> trace(
       List<TraceStep> trace, List<TLCState> states, OptionalInt loop, RunContext context) {
-    if (!settings.has(Flag.DESCRIBE) || trace.isEmpty()) {
+    if (!request.has(Flag.DESCRIBE) || trace.isEmpty()) {
       return trace;
     }
     List<TraceDescription.State> described = new ArrayList<>();
@@ -135,7 +136,7 @@ public final class TlcDescriptions {
         loop.isPresent() && loop.getAsInt() < states.size() - 1
             ? step(states.getLast(), states.get(loop.getAsInt()), Optional.empty())
             : Optional.empty();
-    settings.listener().described(trace, new TraceDescription(described, back));
+    request.listener().described(trace, new TraceDescription(described, back));
     return trace;
   }
 
@@ -191,7 +192,7 @@ public final class TlcDescriptions {
 
   private Optional<String> view(TLCState state) {
     SemanticNode view = tool.getViewSpec();
-    return view == null || !settings.has(Flag.SHOW_VIEW)
+    return view == null || !request.has(Flag.SHOW_VIEW)
         ? Optional.empty()
         : Optional.of(format(tool.eval(view, Context.Empty, state).toString()));
   }
@@ -273,7 +274,7 @@ public final class TlcDescriptions {
    */
   public void error(
       List<String> errors, List<TLCState> run, String positions, @Nullable Throwable cause) {
-    if (!settings.has(Flag.DESCRIBE)) {
+    if (!request.has(Flag.DESCRIBE)) {
       return;
     }
     List<Throwable> failures = new ArrayList<>();
@@ -302,7 +303,7 @@ public final class TlcDescriptions {
           case StackOverflowError overflow -> EC.SYSTEM_STACK_OVERFLOW;
           case null, default -> EC.GENERAL;
         };
-    settings
+    request
         .listener()
         .failed(
             new ErrorDescription(

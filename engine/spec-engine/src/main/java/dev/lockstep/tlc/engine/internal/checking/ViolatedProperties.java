@@ -4,6 +4,7 @@ import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
@@ -153,8 +154,8 @@ public final class ViolatedProperties {
         .map(
             property ->
                 property.instance()
-                    ? new Violation(
-                        Kind.REFINEMENT,
+                    ? refinement(
+                        Kind.INVARIANT,
                         property.name(),
                         "the last state violates " + name + " of the refined spec")
                     : new Violation(Kind.INVARIANT, property.name(), ""))
@@ -283,10 +284,16 @@ public final class ViolatedProperties {
     return new Violation(Kind.ASSUMPTION, text, text);
   }
 
+  private static Violation refinement(Kind part, String property, String detail) {
+    Violation violation = new Violation(Kind.REFINEMENT, property, detail);
+    CheckSession.request().listener().refinementViolated(violation, part);
+    return violation;
+  }
+
   private Violation violation(Action conjunct, String name, Kind kind, String detail) {
     Optional<Property> owner = owner(conjunct);
     return owner.map(Property::instance).orElse(false)
-        ? new Violation(Kind.REFINEMENT, owner.orElseThrow().name(), detail)
+        ? refinement(kind, owner.orElseThrow().name(), detail)
         : new Violation(kind, owner.map(Property::name).orElse(name), "");
   }
 

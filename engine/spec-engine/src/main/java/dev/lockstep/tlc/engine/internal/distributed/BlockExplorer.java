@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.distributed;
 
 import dev.lockstep.tlc.engine.internal.distributed.PeerConnection.Kind;
 import dev.lockstep.tlc.engine.internal.distributed.WorkerService.Response;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -84,7 +85,7 @@ final class BlockExplorer<S> {
       throw e;
     } catch (RemoteException e) {
       // TLC's worker wraps only a lack of memory in this way. The worker then leaves the check.
-      throw new IOException("memory ran out", e.getCause());
+      throw new IOException(CheckCode.MEMORY_RAN_OUT.text(), e.getCause());
     }
   }
 

@@ -1,14 +1,15 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcExit;
 import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
@@ -24,6 +25,9 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.symmetry.UndeclaredSymmetry;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.check.LoadedCheck;
 import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,10 +46,9 @@ import tlc2.tool.distributed.TLCServer;
  * The server side of a distributed check. Design decision 0020, in {@code docs/dev/decisions},
  * describes which parts of a distributed check come from TLC.
  */
-public abstract class DistributedCheck implements ModelChecker.Run {
+public abstract class DistributedCheck implements LoadedCheck {
 
   private static final long POLL_INTERVAL_MILLIS = 100;
-  private static final String OUT_OF_MEMORY = "memory ran out";
 
   private final LoadedSpec spec;
   private final SpecSource source;
@@ -72,7 +75,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
    * The reason why TLC failed to store a state, or null. TLC itself would continue without the
    * state.
    */
-  private volatile @Nullable String tlcFailure;
+  private volatile @Nullable Diagnostic tlcFailure;
 
   /** Loads the model, and rejects it if it uses a feature that the workers cannot check. */
   protected DistributedCheck(
@@ -82,7 +85,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
       Search.Distributed plan,
       Engine wanted)
       throws SpecException {
-    this.secret = SharedSecret.current();
+    this.secret = SharedSecret.of(CheckSession.request());
     this.printed = new PrintBuffer();
     TlcCompatibility.redirectOutput(printed);
     this.spec = LoadedSpec.forSearch(source);
@@ -108,16 +111,18 @@ public abstract class DistributedCheck implements ModelChecker.Run {
   }
 
   @Override
-  public Result check() throws SpecException {
-    TlcExit.onExit(() -> tlcFailure = "TLC cannot read or write its queue");
+  public Conclusion execute() throws SpecException {
+    TlcExit.onExit(
+        () -> tlcFailure = CheckCode.DISK_FAILURE.with("TLC cannot read or write its queue"));
     TlcCompatibility.addListener(
         (code, objects) -> {
           if (code == EC.GENERAL && tlcFailure == null) {
             String output = Arrays.toString(objects);
             tlcFailure =
                 output.contains("OutOfMemoryError")
-                    ? OUT_OF_MEMORY
-                    : "TLC cannot go on: " + EvaluationFailure.toSingleLine(output);
+                    ? CheckCode.MEMORY_RAN_OUT
+                    : CheckCode.CHECKER_FAILURE.with(
+                        "TLC cannot go on: " + EvaluationFailure.toSingleLine(output));
           }
         });
     try {
@@ -151,15 +156,15 @@ public abstract class DistributedCheck implements ModelChecker.Run {
         return fingerprintSetUnavailable();
       }
       if (finding.getCause() instanceof UncheckedIOException e) {
-        return inconclusive(EvaluationFailure.FILE_FAILURE_PREFIX + e.getMessage());
+        return inconclusive(CheckCode.fileFailure(e.getMessage()));
       }
       return result(finding, List.of());
     } catch (IOException e) {
-      return inconclusive(EvaluationFailure.FILE_FAILURE_PREFIX + e.getMessage());
+      return inconclusive(CheckCode.fileFailure(e.getMessage()));
     } catch (InterruptedException e) {
-      return inconclusive("it was ended early");
+      return inconclusive(CheckCode.ENDED_EARLY);
     } catch (OutOfMemoryError e) {
-      return inconclusive(OUT_OF_MEMORY);
+      return inconclusive(CheckCode.MEMORY_RAN_OUT);
     }
   }
 
@@ -234,8 +239,9 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     }
     spec.diagnostics()
         .warn(
-            "the check did not begin: it had %d of %d fingerprint sets"
-                .formatted(sets.sizes().size(), plan.fingerprintSets()));
+            CheckCode.CHECKER_FAILURE.with(
+                "the check did not begin: it had %d of %d fingerprint sets"
+                    .formatted(sets.sizes().size(), plan.fingerprintSets())));
     return false;
   }
 
@@ -264,7 +270,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     tlc.closeFiles();
   }
 
-  private Result verdict(EmbeddedTlcServer tlc) throws SpecException, IOException {
+  private Conclusion verdict(EmbeddedTlcServer tlc) throws SpecException, IOException {
     String difference = totals.disagreement.get();
     if (difference != null) {
       throw EngineErrors.disagreement(spec.module(), difference);
@@ -277,19 +283,22 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     if (suspect != null) {
       return reproduce(suspect, tlc);
     }
-    String reason = sets.loss().orElse(tlcFailure);
+    Diagnostic reason = sets.loss().map(CheckCode.CHECKER_FAILURE::with).orElse(tlcFailure);
     if (reason != null || cancelled) {
-      return inconclusive(reason == null ? "it was ended early" : reason);
+      return inconclusive(reason == null ? CheckCode.ENDED_EARLY : reason);
     }
     if (tlc.hasFailed()) {
       // The thread's last block counts as explored, but the successors of its states may be lost.
-      return inconclusive("a thread of TLC has failed, probably because memory ran out");
+      return inconclusive(
+          CheckCode.OUT_OF_MEMORY.with(
+              "a thread of TLC has failed, probably because " + CheckCode.MEMORY_RAN_OUT.text()));
     }
     Progress counts = progress();
     if (totals.explored.sum() != counts.distinct()) {
       return inconclusive(
-          "the workers have looked at %d states, but there are %d"
-              .formatted(totals.explored.sum(), counts.distinct()));
+          CheckCode.CHECKER_FAILURE.with(
+              "the workers have looked at %d states, but there are %d"
+                  .formatted(totals.explored.sum(), counts.distinct())));
     }
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
     LivenessUnderReduction.warnOfNoState(spec, counts);
@@ -300,7 +309,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
    * Repeats the check that failed in a worker. A violation is reported only if the server
    * reproduces it.
    */
-  private Result reproduce(FailureReport suspect, EmbeddedTlcServer tlc)
+  private Conclusion reproduce(FailureReport suspect, EmbeddedTlcServer tlc)
       throws SpecException, IOException {
     TlcCompatibility.redirectOutput(new PrintBuffer());
     List<TLCState> run = tlc.runTo(suspect.state());
@@ -313,11 +322,13 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     if (finding.isEmpty()) {
       return inconclusive(
           EvaluationFailure.isOutOfMemory(List.of(suspect.message()))
-              ? OUT_OF_MEMORY + " in a worker"
-              : "a worker reported a failure that the server cannot reproduce: "
-                  + suspect.message());
+              ? CheckCode.OUT_OF_MEMORY.with(CheckCode.MEMORY_RAN_OUT.text() + " in a worker")
+              : CheckCode.CHECKER_FAILURE.with(
+                  "a worker reported a failure that the server cannot reproduce: "
+                      + suspect.message()));
     }
-    spec.diagnostics().warn(EvaluationFailure.PARTIAL_RUN_WARNING);
+    spec.diagnostics()
+        .warn(CheckCode.INEXACT_COUNTEREXAMPLE.with(EvaluationFailure.PARTIAL_RUN_WARNING));
     return review()
         .review(unreviewedResult(finding.get(), List.of(suspect.state())), List.of(), progress());
   }
@@ -332,7 +343,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     }
   }
 
-  private Result result(CheckFailure finding, List<TLCState> before) throws SpecException {
+  private Conclusion result(CheckFailure finding, List<TLCState> before) throws SpecException {
     return review()
         .review(unreviewedResult(finding, before), finding.extendRun(before), progress());
   }
@@ -341,17 +352,18 @@ public abstract class DistributedCheck implements ModelChecker.Run {
     return CounterexampleReview.ofSearch(spec, () -> cancelled);
   }
 
-  private Result unreviewedResult(CheckFailure finding, List<TLCState> before)
+  private Conclusion unreviewedResult(CheckFailure finding, List<TLCState> before)
       throws SpecException {
     var actions = new ActionCallFinder(spec).along(finding.extendRun(before));
     return steps.result(finding, before, actions, progress(), printed());
   }
 
-  private Result fingerprintSetUnavailable() {
-    return inconclusive(sets.loss().orElse("it was ended early"));
+  private Conclusion fingerprintSetUnavailable() {
+    return inconclusive(
+        sets.loss().map(CheckCode.CHECKER_FAILURE::with).orElse(CheckCode.ENDED_EARLY));
   }
 
-  private Result inconclusive(String reason) {
+  private Conclusion inconclusive(Diagnostic reason) {
     return StepChecker.noViolation(progress()).inconclusive(reason);
   }
 
@@ -388,8 +400,8 @@ public abstract class DistributedCheck implements ModelChecker.Run {
   }
 
   @Override
-  public List<String> warnings() {
-    return spec.diagnostics().warnings();
+  public List<Diagnostic> codedWarnings() {
+    return spec.diagnostics().codedWarnings();
   }
 
   @Override
@@ -398,7 +410,7 @@ public abstract class DistributedCheck implements ModelChecker.Run {
   }
 
   @Override
-  public SearchResult with(Result result) {
+  public SearchResult with(ModelChecker.Result result) {
     UndeclaredSymmetry.suggestAfter(spec, result);
     return new SearchResult(
         result, List.of(), Optional.ofNullable(acceptor).map(WorkerAcceptor::statistics));

@@ -9,6 +9,7 @@ import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
@@ -19,7 +20,8 @@ import dev.lockstep.tlc.engine.internal.exhaustive.ModelTranslation;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.symmetry.UndeclaredSymmetry;
 import dev.lockstep.tlc.internal.ThreadStacks;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.SharedSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,7 +81,7 @@ public abstract class DistributedWorker implements CheckWorker.Run {
 
   @Override
   public Outcome work() throws SpecException, InterruptedException {
-    secret = SharedSecret.current();
+    secret = SharedSecret.of(CheckSession.request());
     SharedSecret.warningIfExposed(
             job.server(), secret, "this worker obeys any program that answers there")
         .ifPresent(job.notes());
@@ -142,7 +144,7 @@ public abstract class DistributedWorker implements CheckWorker.Run {
             end.completeOnTimeout(
                 Optional.of(
                     e.getCause() instanceof OutOfMemoryError
-                        ? "memory ran out"
+                        ? CheckCode.MEMORY_RAN_OUT.text()
                         : "the connection to the check was lost: "
                             + PeerConnection.describeFailure(e)),
                 1,
@@ -170,7 +172,7 @@ public abstract class DistributedWorker implements CheckWorker.Run {
               "the fingerprints cannot be kept on disk (%s); TMPDIR names another place"
                   .formatted(e.getMessage())));
     } catch (OutOfMemoryError e) {
-      end.complete(Optional.of("memory ran out"));
+      end.complete(Optional.of(CheckCode.MEMORY_RAN_OUT.text()));
     }
   }
 
@@ -322,14 +324,15 @@ public abstract class DistributedWorker implements CheckWorker.Run {
     UniqueString.setSource(string -> internViaServer(string, connection));
     TlcCompatibility.redirectOutput(new PrintBuffer());
     SpecSource source = model.unpack(directory, job.path());
-    CheckSettings settings = CheckSettings.current();
+    CheckRequest.Builder request = CheckSession.request().toBuilder();
     if (model.digests().containsKey(ModelDigests.NO_DEADLOCK)) {
-      settings = settings.with(CheckSettings.Flag.NO_DEADLOCK);
+      request.flags(CheckRequest.Flag.NO_DEADLOCK);
     }
     if (model.digests().containsKey(ModelDigests.SYMMETRY)) {
-      settings = settings.with(CheckSettings.Flag.USE_SYMMETRY);
+      request.flags(CheckRequest.Flag.USE_SYMMETRY);
     }
-    return settings.<LoadedSpec, IOException, SpecException>during(() -> load(source, model));
+    CheckSession.load(request.build());
+    return load(source, model);
   }
 
   private LoadedSpec load(SpecSource source, ModelMessage model) throws IOException, SpecException {

@@ -2,12 +2,12 @@ package dev.lockstep.tlc.engine.internal.distributed;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.compiled.RepresentationSensitivity;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class UnsupportedFeatures {
     conditions.addAll(
         TlcCompatibility.configuredNames(spec.tool().getModelConfig(), "getPeriodic"));
     rejectIfAny(source, "conditions on the whole state space", conditions);
-    if (CheckSettings.current().isDepthFirst()) {
+    if (CheckSession.request().isDepthFirst()) {
       throw new SpecException(
           source.module(),
           0,

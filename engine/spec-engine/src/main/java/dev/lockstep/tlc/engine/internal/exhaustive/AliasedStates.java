@@ -4,6 +4,7 @@ import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.StateAlias;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.ArrayList;
 import java.util.List;
 import tlc2.tool.TLCState;
@@ -33,14 +34,16 @@ final class AliasedStates {
         && printed.size() < error.getLevel()) {
       spec.diagnostics()
           .warn(
-              "only the end of the run is shown, because TLC failed in the ALIAS %s: check without it"
-                  .formatted(alias.getFirst()));
+              CheckCode.INEXACT_COUNTEREXAMPLE.with(
+                  "only the end of the run is shown, because TLC failed in the ALIAS %s: check without it"
+                      .formatted(alias.getFirst())));
       return new ArrayList<>(List.of(new TLCStateInfo(error)));
     }
     List<TLCStateInfo> shown = new ArrayList<>(checked.completeRun(printed));
     if (shown.isEmpty() && error != null) {
       if (!error.isInitial()) {
-        spec.diagnostics().warn(EvaluationFailure.PARTIAL_RUN_WARNING);
+        spec.diagnostics()
+            .warn(CheckCode.INEXACT_COUNTEREXAMPLE.with(EvaluationFailure.PARTIAL_RUN_WARNING));
       }
       shown.add(TlcCompatibility.withAlias(spec.tool(), error));
     }
@@ -48,7 +51,9 @@ final class AliasedStates {
         && !shown.isEmpty()
         && shown.stream().allMatch(state -> TlcCompatibility.alias(state).isEmpty())) {
       spec.diagnostics()
-          .warn(StateAlias.unusableWarning(alias.getFirst(), "does not give a record"));
+          .warn(
+              CheckCode.UNUSABLE_ALIAS.with(
+                  StateAlias.unusableWarning(alias.getFirst(), "does not give a record")));
     }
     return shown;
   }

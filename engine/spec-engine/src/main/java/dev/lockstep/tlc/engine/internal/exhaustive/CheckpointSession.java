@@ -1,10 +1,11 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.internal.check.Conclusion;
 import dev.lockstep.tlc.Search.Checkpoints;
 import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.UnusableFolderException;
@@ -12,8 +13,8 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
 import dev.lockstep.tlc.internal.BackgroundWork;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -76,8 +77,8 @@ final class CheckpointSession {
   private final Checkpoints plan;
   private final CheckpointFolder folder;
   private final SortedMap<String, String> digests;
-  private final boolean isOptional = CheckSettings.current().has(Flag.OPTIONAL_CHECKPOINTS);
-  private final Executor cleanup = CheckSettings.current().cleanup();
+  private final boolean isOptional = CheckSession.request().has(Flag.OPTIONAL_CHECKPOINTS);
+  private final Executor cleanup = CheckSession.request().cleanup();
 
   /** The format and the metadata of the checkpoint from which the check resumes, if any. */
   private @Nullable Format storedFormat;
@@ -125,7 +126,7 @@ final class CheckpointSession {
    */
   static Optional<CheckpointSession> open(LoadedSpec spec, SpecSource source, Checkpoints plan)
       throws SpecException {
-    if (!CheckSettings.current().has(Flag.OPTIONAL_CHECKPOINTS)) {
+    if (!CheckSession.request().has(Flag.OPTIONAL_CHECKPOINTS)) {
       return Optional.of(openOrFail(spec, source, plan));
     }
     if (spec.tool().hasSymmetry() && !spec.tool().livenessIsTrue()) {
@@ -141,7 +142,8 @@ final class CheckpointSession {
   }
 
   static void warnOfNoCheckpoints(LoadedSpec spec, String reason) {
-    spec.diagnostics().warn("this run writes no checkpoints: " + reason);
+    spec.diagnostics()
+        .warn(CheckCode.NO_CHECKPOINTS.with("this run writes no checkpoints: " + reason));
   }
 
   private static CheckpointSession openOrFail(LoadedSpec spec, SpecSource source, Checkpoints plan)
@@ -164,7 +166,7 @@ final class CheckpointSession {
   }
 
   private static void rejectUnsupported(LoadedSpec spec, SpecSource source) throws SpecException {
-    if (CheckSettings.current().isDepthFirst()) {
+    if (CheckSession.request().isDepthFirst()) {
       throw new SpecException(
           source.module(),
           0,
@@ -197,7 +199,7 @@ final class CheckpointSession {
 
   private static String describe(Throwable failure) {
     return switch (failure) {
-      case OutOfMemoryError ignored -> "memory ran out";
+      case OutOfMemoryError ignored -> CheckCode.MEMORY_RAN_OUT.text();
       case AccessDeniedException denied -> "no permission to use " + denied.getFile();
       // The message of these exceptions is only the name of the file.
       case FileSystemException other when other.getReason() == null -> other.toString();
@@ -239,7 +241,7 @@ final class CheckpointSession {
           "has a checkpoint of another model; what differs: %s. Recover with the model and the options of the first run, or begin anew"
               .formatted(String.join(", ", differences)));
     }
-    if (!passed.isEmpty() && !CheckSettings.current().has(Flag.CONTINUE)) {
+    if (!passed.isEmpty() && !CheckSession.request().has(Flag.CONTINUE)) {
       throw new UnusableFolderException(
           "has a checkpoint of a search that went on after a violation: recover with tlc -continue,"
               + " or begin anew to see the violation");
@@ -277,7 +279,7 @@ final class CheckpointSession {
    * Counts a violation after which the search continues. Only the searching thread may call this
    * method.
    */
-  void pass(Result result) {
+  void pass(Conclusion result) {
     passed = passed().plus(result);
   }
 

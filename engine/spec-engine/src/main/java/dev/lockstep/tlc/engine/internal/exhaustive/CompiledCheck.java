@@ -10,9 +10,9 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
@@ -25,7 +25,9 @@ import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.check.LoadedCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,10 +42,10 @@ import util.ToolIO;
 
 /**
  * One exhaustive check by Lockstep's engine, cross-checked by TLC's evaluator. If the model has to
- * be checked by TLC's search instead, {@link #check} throws an {@link EvaluationException} with the
- * reason.
+ * be checked by TLC's search instead, {@link #execute} throws an {@link EvaluationException} with
+ * the reason.
  */
-final class CompiledCheck implements ModelChecker.Run {
+final class CompiledCheck implements LoadedCheck {
 
   /**
    * The fraction of the heap that the search may use. The rest is headroom for the garbage
@@ -125,7 +127,7 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   @Override
-  public Result check() throws SpecException {
+  public Conclusion execute() throws SpecException {
     checkpointer.ifPresent(CompiledCheckpointer::requireOwnFormat);
     try {
       searchRun.begin(this::progress, () -> {});
@@ -137,7 +139,7 @@ final class CompiledCheck implements ModelChecker.Run {
     }
   }
 
-  private Result decide() throws SpecException {
+  private Conclusion decide() throws SpecException {
     recorder.begin();
     FastTool tool = spec.tool();
     boolean hasOnlyAssumptions = DeferredDefinitions.hasOnlyAssumptions(tool.getModelConfig());
@@ -148,7 +150,7 @@ final class CompiledCheck implements ModelChecker.Run {
       throw EvaluationException.error("the model has no steps to search");
     }
     ToolIO.out = new TlcWarnings(spec.diagnostics()::warn);
-    RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
+    RandomEnumerableValues.setSeed(CheckSession.request().seed().orElse(0));
     Optional<Violation> assumption =
         hasOnlyAssumptions ? falseCompiledAssumption() : falseAssumption();
     Progress noStates = new Progress(0, 0, 0, 1, false, Duration.ZERO);
@@ -185,7 +187,7 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   /** Checks the translated model. */
-  Result check(TermCompiler translator, SearchModel model) throws SpecException {
+  Conclusion check(TermCompiler translator, SearchModel model) throws SpecException {
     if (workers > 1 && translator.readsAllRegisters()) {
       // Such a model may wait for another worker, and the search wakes them only for a wide level.
       throw EvaluationException.unsupported("reading the registers of other workers in a search");
@@ -309,7 +311,7 @@ final class CompiledCheck implements ModelChecker.Run {
       exhaustedResource = Optional.of(exhausted.resource());
       throw EvaluationException.error(
           exhausted.resource() == SearchOutcome.Resource.MEMORY
-              ? "memory ran out"
+              ? CheckCode.MEMORY_RAN_OUT.text()
               : "the disk failed: " + exhausted.detail());
     }
     return outcome;
@@ -321,7 +323,7 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   /** Returns the result for a violation after which the search goes on. */
-  private Result confirmed(SearchOutcome.Violated found, TlcReplay replay) {
+  private Conclusion confirmed(SearchOutcome.Violated found, TlcReplay replay) {
     counts = progress();
     try {
       return violated(found, replay);
@@ -330,7 +332,7 @@ final class CompiledCheck implements ModelChecker.Run {
     }
   }
 
-  private Result violated(SearchOutcome.Violated found, TlcReplay replay) throws SpecException {
+  private Conclusion violated(SearchOutcome.Violated found, TlcReplay replay) throws SpecException {
     List<TLCStateInfo> run =
         replay.replayRun(
             found.run(), /* mayLeaveModel= */ found.kind() != SearchOutcome.Kind.DEADLOCK);
@@ -340,7 +342,7 @@ final class CompiledCheck implements ModelChecker.Run {
     return counterexamples.violated(violation, run, counts);
   }
 
-  private Result violated(TemporalCheck.Counterexample lasso, TlcReplay replay) {
+  private Conclusion violated(TemporalCheck.Counterexample lasso, TlcReplay replay) {
     List<TLCStateInfo> run = replay.replayRun(lasso.states(), /* mayLeaveModel= */ false);
     searchRun.keep(run, OptionalInt.of(lasso.loopsBackTo()));
     return counterexamples.violated(
@@ -351,7 +353,7 @@ final class CompiledCheck implements ModelChecker.Run {
    * Reports an evaluation error. If TLC's evaluator fails at the same point, the model need not be
    * searched again with TLC.
    */
-  private Result failed(SearchOutcome.Failed found, TlcReplay replay) throws SpecException {
+  private Conclusion failed(SearchOutcome.Failed found, TlcReplay replay) throws SpecException {
     if (found.cause().isUnsupported() || found.run().isEmpty()) {
       throw found.cause();
     }
@@ -442,7 +444,7 @@ final class CompiledCheck implements ModelChecker.Run {
   }
 
   @Override
-  public Optional<Result> found() {
+  public Optional<Conclusion> provisional() {
     return searchRun.firstPassed().or(counterexamples::preliminaryResult);
   }
 

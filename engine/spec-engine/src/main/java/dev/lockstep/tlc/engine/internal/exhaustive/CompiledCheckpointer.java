@@ -7,6 +7,7 @@ import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.compiler.ValueConverter;
 import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.UnusableFolderException;
@@ -15,8 +16,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
 import dev.lockstep.tlc.internal.ThreadStacks;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -121,7 +121,7 @@ final class CompiledCheckpointer implements SearchCheckpoints {
     temporal = check;
     constantFacts.put(BUILD, build());
     constantFacts.put(VARIABLES, variables());
-    constantFacts.put(SEED, String.valueOf(CheckSettings.current().seed().orElse(0)));
+    constantFacts.put(SEED, String.valueOf(CheckSession.request().seed().orElse(0)));
     constantFacts.put(
         PROPERTIES,
         Stream.of(model.invariants(), model.impliedInits(), model.impliedActions())
@@ -156,7 +156,7 @@ final class CompiledCheckpointer implements SearchCheckpoints {
   private static String build() {
     List<Flag> flags =
         Stream.of(Flag.NESTED_INVARIANTS, Flag.LIVENESS_UP_TO_VIEW)
-            .filter(CheckSettings.current()::has)
+            .filter(CheckSession.request()::has)
             .toList();
     return EngineDigest.compute().map(digest -> digest + " " + flags).orElse(UNKNOWN_BUILD);
   }

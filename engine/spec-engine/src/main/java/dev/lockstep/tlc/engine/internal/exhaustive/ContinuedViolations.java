@@ -1,13 +1,13 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.checking.MessageRecorder;
 import dev.lockstep.tlc.engine.internal.checking.MessageRecorder.ContinuedViolation;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.internal.check.Conclusion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,14 +26,14 @@ final class ContinuedViolations {
   private final FastTool tool;
   private final CounterexampleReporter counterexamples;
   private final MessageRecorder recorder;
-  private final Consumer<Result> sink;
+  private final Consumer<Conclusion> sink;
   private int passedOn;
 
   ContinuedViolations(
       FastTool tool,
       CounterexampleReporter counterexamples,
       MessageRecorder recorder,
-      Consumer<Result> sink) {
+      Consumer<Conclusion> sink) {
     this.recorder = recorder;
     this.sink = sink;
     this.tool = tool;

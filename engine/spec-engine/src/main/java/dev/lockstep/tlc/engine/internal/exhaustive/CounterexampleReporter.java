@@ -4,10 +4,10 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
@@ -21,8 +21,8 @@ import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.StateAlias;
 import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class CounterexampleReporter {
   private final PrintBuffer printBuffer;
   private final CounterexampleReview review;
   private final BooleanSupplier isCancelled;
-  private volatile @Nullable Result unexplained;
+  private volatile @Nullable Conclusion unexplained;
 
   CounterexampleReporter(LoadedSpec spec, PrintBuffer printBuffer, BooleanSupplier isCancelled) {
     this.review = CounterexampleReview.ofSearch(spec, isCancelled);
@@ -63,7 +63,7 @@ final class CounterexampleReporter {
    * Returns the preliminary result of a violation, which is available while the actions of its
    * counterexample are still being identified. Any thread may call this method.
    */
-  Optional<Result> preliminaryResult() {
+  Optional<Conclusion> preliminaryResult() {
     return Optional.ofNullable(unexplained);
   }
 
@@ -71,23 +71,24 @@ final class CounterexampleReporter {
    * Returns the result for a finite counterexample, after checking that the temporal conjuncts of
    * the spec do not rule it out.
    */
-  Result violated(Violation violation, List<TLCStateInfo> run, Progress counts)
+  Conclusion violated(Violation violation, List<TLCStateInfo> run, Progress counts)
       throws SpecException {
     return review
         .correction(violation, states(run), counts)
         .orElseGet(() -> violated(violation, run, OptionalInt.empty(), counts));
   }
 
-  Result violated(Violation violation, List<TLCStateInfo> run, OptionalInt loop, Progress counts) {
+  Conclusion violated(
+      Violation violation, List<TLCStateInfo> run, OptionalInt loop, Progress counts) {
     if (loop.isPresent()) {
-      Optional<Result> corrected =
+      Optional<Conclusion> corrected =
           LoopUnderView.correction(
               spec, violation.property(), states(run), loop.getAsInt(), counts, isCancelled);
       if (corrected.isPresent()) {
         return corrected.get();
       }
       if (new ViolatedProperties(spec.tool()).hasFiniteCounterexamples(violation.property())) {
-        CheckSettings.current().listener().temporalSafetyViolated();
+        CheckSession.request().listener().temporalSafetyViolated();
       }
     }
     List<TraceStep> plain = plainTrace(run);
@@ -100,7 +101,7 @@ final class CounterexampleReporter {
   /**
    * Returns a violation if the failure is a false {@code Assert}, and otherwise throws the failure.
    */
-  Result assertionViolationOrThrow(
+  Conclusion assertionViolationOrThrow(
       List<String> errors, SpecException failure, List<TLCStateInfo> run, Progress counts)
       throws SpecException {
     Optional<String> asserted = EvaluationFailure.assertionMessage(errors);
@@ -194,7 +195,7 @@ final class CounterexampleReporter {
           }
         };
     // TLC's format shows only TLC's own action, and finding Lockstep's name for it is expensive.
-    boolean isDescribed = CheckSettings.current().has(Flag.DESCRIBE);
+    boolean isDescribed = CheckSession.request().has(Flag.DESCRIBE);
     TlcDescriptions descriptions = new TlcDescriptions(spec);
     ActionCallFinder names = new ActionCallFinder(spec);
     List<TraceStep> trace = new ArrayList<>();

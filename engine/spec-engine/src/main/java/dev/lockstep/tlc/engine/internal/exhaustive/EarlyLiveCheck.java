@@ -1,9 +1,9 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.temporal.EarlyCheckSchedule;
 import dev.lockstep.tlc.internal.settings.CheckListener;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -25,7 +25,7 @@ final class EarlyLiveCheck implements InvocationHandler {
   private final ILiveCheck check;
   private final CancellableChecker checker;
   private final EarlyCheckSchedule schedule = new EarlyCheckSchedule();
-  private final CheckListener listener = CheckSettings.current().listener();
+  private final CheckListener listener = CheckSession.request().listener();
 
   /** Workers share this lock while they extend the graph. A search for a loop holds it alone. */
   private final ReadWriteLock graphLock = new ReentrantReadWriteLock();

@@ -1,16 +1,17 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcExit;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
@@ -30,7 +31,9 @@ import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import dev.lockstep.tlc.engine.internal.reduction.LoopUnderView;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.symmetry.UndeclaredSymmetry;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.check.LoadedCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +59,7 @@ import util.ToolIO;
  * One exhaustive check by TLC's model checker. TLC keeps its state in static fields, so only one
  * check at a time can run in a class loader.
  */
-public abstract class ExhaustiveCheck implements ModelChecker.Run {
+public abstract class ExhaustiveCheck implements LoadedCheck {
 
   private static final Progress NO_PROGRESS = new Progress(0, 0, 0, 0, false, Duration.ZERO);
 
@@ -82,10 +85,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       long fingerprintBytes,
       Search.Exhaustive plan)
       throws SpecException {
-    this.printed = new PrintBuffer(CheckSettings.current().listener());
+    this.printed = new PrintBuffer(CheckSession.request().listener());
     TlcCompatibility.redirectOutput(printed);
     // Constant definitions are evaluated while the spec is loaded, and may be random.
-    RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
+    RandomEnumerableValues.setSeed(CheckSession.request().seed().orElse(0));
     plan.checkpoints().ifPresent(CheckpointSession::prepare);
     this.spec = deferred.during(() -> LoadedSpec.forSearch(source));
     new TlcDescriptions(spec).modelLoaded();
@@ -153,10 +156,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       throws IOException;
 
   @Override
-  public Result check() throws SpecException {
+  public Conclusion execute() throws SpecException {
     boolean decided = false;
     try {
-      Result result = searchRun.conclude(decide());
+      Conclusion result = searchRun.conclude(decide());
       decided = result.verdict() != Verdict.INCONCLUSIVE && searchRun.hasEnded();
       return result;
     } finally {
@@ -169,12 +172,12 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     }
   }
 
-  private Result decide() throws SpecException {
+  private Conclusion decide() throws SpecException {
     TLCGlobals.setNumWorkers(workers);
     TLCGlobals.lnCheck = "final";
     TLCGlobals.chkptDuration = 0;
     TLCGlobals.continuation = searchRun.continuesAfterViolation();
-    RandomEnumerableValues.setSeed(CheckSettings.current().seed().orElse(0));
+    RandomEnumerableValues.setSeed(CheckSession.request().seed().orElse(0));
     TlcCompatibility.redirectOutput(printed);
     TlcCompatibility.addListener(recorder);
     ToolIO.out = new TlcWarnings(spec.diagnostics()::warn);
@@ -214,24 +217,23 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       continued.reportNew(progress());
       CancellableChecker checker = Objects.requireNonNull(activeChecker);
       if (hasLoopUnderSymmetry()) {
-        return resultWithoutViolation().inconclusive("it was ended early");
+        return resultWithoutViolation().inconclusive(CheckCode.ENDED_EARLY);
       }
-      Result result = result(checker, code);
+      Conclusion result = result(checker, code);
       return reduced == null ? result : LivenessUnderReduction.withReducedCounts(result, reduced);
     } catch (OutOfMemoryError e) {
-      return resultWithoutViolation().inconclusive("memory ran out");
+      return resultWithoutViolation().inconclusive(CheckCode.MEMORY_RAN_OUT);
     } catch (StackOverflowError e) {
       throw new SpecException(spec.module(), 0, 0, EvaluationFailure.STACK_OVERFLOW_MESSAGE, e);
     } catch (TlcExit e) {
       if (recorder.outOfMemory()) {
-        return resultWithoutViolation().inconclusive("memory ran out");
+        return resultWithoutViolation().inconclusive(CheckCode.MEMORY_RAN_OUT);
       }
       return failed(errors(), e);
     } catch (SpecException e) {
       throw e;
     } catch (IOException e) {
-      return resultWithoutViolation()
-          .inconclusive(EvaluationFailure.FILE_FAILURE_PREFIX + e.getMessage());
+      return resultWithoutViolation().inconclusive(CheckCode.fileFailure(e.getMessage()));
     } catch (Exception e) {
       return failed(List.of(String.valueOf(e.getMessage())), e);
     }
@@ -319,7 +321,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   }
 
   @Override
-  public Optional<Result> found() {
+  public Optional<Conclusion> provisional() {
     return searchRun
         .firstPassed()
         .or(counterexamples::preliminaryResult)
@@ -331,7 +333,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
    * violation, TLC evaluates the steps of the run again and waits for all its workers, and either
    * can take for ever.
    */
-  private Optional<Result> reportedViolation() {
+  private Optional<Conclusion> reportedViolation() {
     CancellableChecker checker = activeChecker;
     if (checker == null || hasLoopUnderSymmetry()) {
       return Optional.empty();
@@ -347,13 +349,13 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   }
 
   /** Returns the result for a violation whose counterexample TLC has not completed. */
-  private Result unconfirmed(Violation violation, CancellableChecker checker) {
+  private Conclusion unconfirmed(Violation violation, CancellableChecker checker) {
     Optional<String> doubt =
         violation.kind() == Kind.TEMPORAL_PROPERTY
             ? LoopUnderView.reasonForDoubt(spec, violation.property(), List.of(), 0)
             : Optional.empty();
     if (doubt.isPresent()) {
-      return resultWithoutViolation().inconclusive(doubt.get());
+      return resultWithoutViolation().inconclusive(CheckCode.DOUBTFUL_REDUCTION.with(doubt.get()));
     }
     return checker.hasPrintedError()
         ? StepChecker.violated(
@@ -370,8 +372,8 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   }
 
   @Override
-  public List<String> warnings() {
-    return spec.diagnostics().warnings();
+  public List<Diagnostic> codedWarnings() {
+    return spec.diagnostics().codedWarnings();
   }
 
   @Override
@@ -401,7 +403,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
   }
 
   @Override
-  public SearchResult with(Result result) {
+  public SearchResult with(ModelChecker.Result result) {
     UndeclaredSymmetry.suggestAfter(spec, result);
     return extensions.toSearchResult(result);
   }
@@ -411,7 +413,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     return new FPSetConfiguration(Math.min(1, share), MSBDiskFPSet.class.getName());
   }
 
-  private Result result(CancellableChecker checker, int code) throws SpecException {
+  private Conclusion result(CancellableChecker checker, int code) throws SpecException {
     Optional<MessageRecorder.ReportedViolation> finding = recorder.finding();
     boolean hasError = checker.errorState() != null;
     if (checker.getStateQueueSize() > 0
@@ -428,12 +430,12 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
       return violated(finding.get(), checker);
     }
     if (recorder.outOfMemory()) {
-      return resultWithoutViolation().inconclusive("memory ran out");
+      return resultWithoutViolation().inconclusive(CheckCode.MEMORY_RAN_OUT);
     }
     if (cancelled) {
       // A thread of TLC's queue cancels the check if it cannot use its file.
       return resultWithoutViolation()
-          .inconclusive(EvaluationFailure.fileFailure(errors()).orElse("it was ended early"));
+          .inconclusive(EvaluationFailure.fileFailure(errors()).orElse(CheckCode.ENDED_EARLY));
     }
     if (code != EC.NO_ERROR || !recorder.succeeded()) {
       return failed(errors(), null);
@@ -446,7 +448,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
     return new ReductionGuard(spec, progress(), () -> cancelled).result();
   }
 
-  private Result violated(MessageRecorder.ReportedViolation finding, CancellableChecker checker)
+  private Conclusion violated(MessageRecorder.ReportedViolation finding, CancellableChecker checker)
       throws SpecException {
     ViolatedProperties properties = new ViolatedProperties(tool);
     // After a temporal violation, an error state belongs to a finding that the violation replaces.
@@ -483,8 +485,10 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         && !properties.violatesAny(states, loop.orElse(states.size() - 1))) {
       spec.diagnostics()
           .warn(
-              "the run that is shown does not break the property: TLC found a cycle of states that"
-                  + " does break it, but closed the loop too early when it printed the run");
+              CheckCode.INEXACT_COUNTEREXAMPLE.with(
+                  "the run that is shown does not break the property: TLC found a cycle of states"
+                      + " that does break it, but closed the loop too early when it printed the"
+                      + " run"));
     }
     searchRun.keep(shown, loop);
     return finding.code() == EC.TLC_TEMPORAL_PROPERTY_VIOLATED
@@ -492,7 +496,7 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
         : counterexamples.violated(violation, shown, progress());
   }
 
-  private Result resultWithoutViolation() {
+  private Conclusion resultWithoutViolation() {
     return StepChecker.noViolation(progress());
   }
 
@@ -500,11 +504,11 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
    * Returns the violation for a false {@code Assert}. Any other evaluation error has no verdict and
    * is thrown, except that a lack of memory or disk space is inconclusive.
    */
-  private Result failed(List<String> errors, @Nullable Throwable cause) throws SpecException {
+  private Conclusion failed(List<String> errors, @Nullable Throwable cause) throws SpecException {
     if (EvaluationFailure.isOutOfMemory(errors)) {
-      return resultWithoutViolation().inconclusive("memory ran out");
+      return resultWithoutViolation().inconclusive(CheckCode.MEMORY_RAN_OUT);
     }
-    Optional<String> fileFailure = EvaluationFailure.fileFailure(errors);
+    Optional<Diagnostic> fileFailure = EvaluationFailure.fileFailure(errors);
     if (fileFailure.isPresent()) {
       return resultWithoutViolation().inconclusive(fileFailure.get());
     }
@@ -524,7 +528,8 @@ public abstract class ExhaustiveCheck implements ModelChecker.Run {
           return spec.diagnostics().ofIncompleteState("an initial state", initial);
         }
         if (!initial.isInitial()) {
-          spec.diagnostics().warn(EvaluationFailure.PARTIAL_RUN_WARNING);
+          spec.diagnostics()
+              .warn(CheckCode.INEXACT_COUNTEREXAMPLE.with(EvaluationFailure.PARTIAL_RUN_WARNING));
         }
         counterexamples.displayable(initial).ifPresent(run::add);
       }

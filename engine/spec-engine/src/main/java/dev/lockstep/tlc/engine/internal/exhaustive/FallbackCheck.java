@@ -1,12 +1,12 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.evaluator.internal.search.SearchOutcome.Resource;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
@@ -14,6 +14,9 @@ import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.compiler.EffectGate;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.check.LoadedCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Checks a model with Lockstep's engine, and falls back to TLC on the same loaded spec if that
  * engine cannot give a result.
  */
-public final class FallbackCheck implements ModelChecker.Run {
+public final class FallbackCheck implements LoadedCheck {
 
   private final CompiledCheck compiled;
   private final ExhaustiveCheck tlc;
@@ -58,10 +61,10 @@ public final class FallbackCheck implements ModelChecker.Run {
   }
 
   @Override
-  public Result check() throws SpecException {
+  public Conclusion execute() throws SpecException {
     boolean decided = false;
     try {
-      Result result = checkWithEitherEngine();
+      Conclusion result = checkWithEitherEngine();
       decided = result.verdict() != Verdict.INCONCLUSIVE;
       return result;
     } finally {
@@ -72,14 +75,14 @@ public final class FallbackCheck implements ModelChecker.Run {
     }
   }
 
-  private Result checkWithEitherEngine() throws SpecException {
+  private Conclusion checkWithEitherEngine() throws SpecException {
     PrintBuffer printed = tlc.printBuffer();
     Printed whileLoading = printed.mark();
     EffectGate effects = EffectGate.install(tlc.spec().tool(), () -> !printed.isRecording());
     String reason;
     Optional<Resource> exhausted = Optional.empty();
     try {
-      return compiled.check();
+      return compiled.execute();
     } catch (EvaluationException e) {
       reason = (e.isUnsupported() ? "only TLC supports this: " : "") + e.getMessage();
       exhausted = compiled.exhaustedResource();
@@ -87,9 +90,8 @@ public final class FallbackCheck implements ModelChecker.Run {
       reason = "the stack overflowed";
     } catch (OutOfMemoryError e) {
       reason =
-          mayFallBack
-              ? "memory ran out"
-              : "memory ran out (LOCKSTEP_JAVA_OPTS=-Xmx… gives Java more)";
+          CheckCode.MEMORY_RAN_OUT.text()
+              + (mayFallBack ? "" : " (LOCKSTEP_JAVA_OPTS=-Xmx… gives Java more)");
       exhausted = Optional.of(Resource.MEMORY);
     } catch (RuntimeException e) {
       if (!mayFallBack || e instanceof EngineErrors.Disagreement) {
@@ -100,10 +102,12 @@ public final class FallbackCheck implements ModelChecker.Run {
       reason = "a bug in Lockstep's engine, please report it: " + e;
     }
     if (cancelled) {
-      return StepChecker.noViolation(progress()).inconclusive("it was ended early");
+      return StepChecker.noViolation(progress()).inconclusive(CheckCode.ENDED_EARLY);
     }
     if (exhausted.filter(this::endsCheck).isPresent()) {
-      return StepChecker.noViolation(progress()).inconclusive(reason);
+      CheckCode code =
+          exhausted.get() == Resource.MEMORY ? CheckCode.OUT_OF_MEMORY : CheckCode.DISK_FAILURE;
+      return StepChecker.noViolation(progress()).inconclusive(code.with(reason));
     }
     if (!mayFallBack) {
       throw new SpecException(tlc.spec().module(), 0, 0, EngineErrors.refusal(reason), null);
@@ -115,7 +119,7 @@ public final class FallbackCheck implements ModelChecker.Run {
       session.get().prepareFallback();
     }
     fallback = reason;
-    return tlc.check();
+    return tlc.execute();
   }
 
   /**
@@ -129,7 +133,7 @@ public final class FallbackCheck implements ModelChecker.Run {
         .isPresent();
   }
 
-  private ModelChecker.Run current() {
+  private LoadedCheck current() {
     return fallback == null ? compiled : tlc;
   }
 
@@ -156,13 +160,13 @@ public final class FallbackCheck implements ModelChecker.Run {
   }
 
   @Override
-  public Optional<Result> found() {
-    return current().found();
+  public Optional<Conclusion> provisional() {
+    return current().provisional();
   }
 
   @Override
-  public List<String> warnings() {
-    return tlc.warnings();
+  public List<Diagnostic> codedWarnings() {
+    return tlc.codedWarnings();
   }
 
   @Override
@@ -180,7 +184,7 @@ public final class FallbackCheck implements ModelChecker.Run {
   }
 
   @Override
-  public SearchResult with(Result result) {
+  public SearchResult with(ModelChecker.Result result) {
     return tlc.with(result);
   }
 

@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.internal.check.Conclusion;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
@@ -46,7 +46,7 @@ record PassedViolations(long count, Optional<Violation> first, boolean hasUnconf
   }
 
   /** Returns a summary that also counts the result of reviewing a violating run. */
-  PassedViolations plus(Result result) {
+  PassedViolations plus(Conclusion result) {
     return new PassedViolations(
         count + (result.verdict() == Verdict.VIOLATED ? 1 : 0),
         first.or(result::violation),
@@ -60,7 +60,7 @@ record PassedViolations(long count, Optional<Violation> first, boolean hasUnconf
   /**
    * Returns the result of a resumed search that finds nothing else. The summary must not be empty.
    */
-  Result toResult(Progress counts) {
+  Conclusion toResult(Progress counts) {
     return first.isPresent()
         ? StepChecker.violated(first.get(), List.of(), OptionalInt.empty(), counts)
         : StepChecker.noViolation(counts)

@@ -4,10 +4,10 @@ import dev.lockstep.evaluator.internal.search.SearchControl;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.checking.PostconditionCheck;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
@@ -15,7 +15,9 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.operators.Registers;
 import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +45,7 @@ public final class SearchRun extends RunningCheck implements SearchControl {
   private final LoadedSpec spec;
   private final PrintBuffer printed;
   private final Optional<CheckpointSession> session;
-  private final CheckSettings settings = CheckSettings.current();
+  private final CheckRequest request = CheckSession.request();
   private volatile Supplier<Progress> counts = () -> new Progress(0, 0, 0, 1, false, Duration.ZERO);
   private volatile Runnable onExit = () -> {};
   private volatile boolean hasExited;
@@ -57,8 +59,8 @@ public final class SearchRun extends RunningCheck implements SearchControl {
   /** The violations that the listener has got before a fallback, and must not get again. */
   private Set<List<Object>> announcedEarlier = Set.of();
 
-  private volatile @Nullable Result firstPassed;
-  private @Nullable Function<SearchOutcome.Violated, Result> confirmation;
+  private volatile @Nullable Conclusion firstPassed;
+  private @Nullable Function<SearchOutcome.Violated, Conclusion> confirmation;
   private boolean hasAnnouncedInitialStates;
   private boolean hasEnded;
   private @Nullable Registers finalRegisters;
@@ -89,22 +91,22 @@ public final class SearchRun extends RunningCheck implements SearchControl {
     if (firstPassed == null && !earlier.isEmpty()) {
       firstPassed = earlier.toResult(counts.get());
     }
-    settings.listener().violationsRecovered(earlier.count(), earlier.first());
+    request.listener().violationsRecovered(earlier.count(), earlier.first());
     start();
   }
 
   @Override
   public boolean isDepthFirst() {
-    return settings.isDepthFirst();
+    return request.isDepthFirst();
   }
 
   @Override
   public boolean continuesAfterViolation() {
-    return settings.has(CheckSettings.Flag.CONTINUE);
+    return request.has(CheckRequest.Flag.CONTINUE);
   }
 
   /** Sets the function with which TLC confirms a violation that Lockstep's engine has passed. */
-  void confirmWith(Function<SearchOutcome.Violated, Result> confirmation) {
+  void confirmWith(Function<SearchOutcome.Violated, Conclusion> confirmation) {
     this.confirmation = confirmation;
   }
 
@@ -128,7 +130,7 @@ public final class SearchRun extends RunningCheck implements SearchControl {
    * Reports a violation after which the search has continued. The result is inconclusive if the
    * counterexample may not be the beginning of a behaviour.
    */
-  void pass(Result result) {
+  void pass(Conclusion result) {
     session.ifPresent(open -> open.pass(result));
     boolean isViolated = result.verdict() == Verdict.VIOLATED;
     if (firstPassed == null || (isViolated && firstPassed.verdict() != Verdict.VIOLATED)) {
@@ -142,14 +144,14 @@ public final class SearchRun extends RunningCheck implements SearchControl {
           .forEach(step -> key.add(step.state()));
       announced.add(key);
       if (!announcedEarlier.contains(key)) {
-        settings.listener().violated(result);
+        request.listener().violated(result.toResult());
       }
     }
   }
 
   /** Returns the first violation after which the search has continued, with the current counts. */
-  Optional<Result> firstPassed() {
-    Result first = firstPassed;
+  Optional<Conclusion> firstPassed() {
+    Conclusion first = firstPassed;
     return first == null
         ? Optional.empty()
         : Optional.of(
@@ -168,7 +170,7 @@ public final class SearchRun extends RunningCheck implements SearchControl {
     initialStates = now.generated();
     if (!hasAnnouncedInitialStates) {
       hasAnnouncedInitialStates = true;
-      settings.listener().initialStatesComputed(now.generated(), now.distinct());
+      request.listener().initialStatesComputed(now.generated(), now.distinct());
     }
   }
 
@@ -192,8 +194,9 @@ public final class SearchRun extends RunningCheck implements SearchControl {
     // first match.
     spec.diagnostics()
         .warn(
-            "the spec ended the check with TLCSet(\"exit\", TRUE) before all states were looked"
-                + " at");
+            CheckCode.ENDED_BY_SPEC.with(
+                "the spec ended the check with TLCSet(\"exit\", TRUE) before all states were looked"
+                    + " at"));
   }
 
   @Override
@@ -211,16 +214,16 @@ public final class SearchRun extends RunningCheck implements SearchControl {
    * also evaluates them after a property has been violated, because they may write the
    * counterexample to a file.
    */
-  Result conclude(Result found) throws SpecException {
+  Conclusion conclude(Conclusion found) throws SpecException {
     if (found.verdict() == Verdict.HOLDS && initialStates < 0) {
       // TLC starts no workers for a model without a next-state relation.
       initialStatesComputed();
     }
     hasEnded = found.verdict() != Verdict.INCONCLUSIVE;
     if (hasEnded) {
-      settings.listener().searchEnded(counts.get(), found.verdict() == Verdict.VIOLATED);
+      request.listener().searchEnded(counts.get(), found.verdict() == Verdict.VIOLATED);
     }
-    Result result = withPostconditions(found);
+    Conclusion result = withPostconditions(found);
     return result.verdict() == Verdict.VIOLATED ? result : firstPassed().orElse(result);
   }
 
@@ -232,7 +235,7 @@ public final class SearchRun extends RunningCheck implements SearchControl {
     return hasEnded;
   }
 
-  private Result withPostconditions(Result found) throws SpecException {
+  private Conclusion withPostconditions(Conclusion found) throws SpecException {
     // If a search has stopped at a run that the specification rules out, its counts are incomplete.
     boolean isDue =
         (found.verdict() == Verdict.HOLDS && violatingRun == null)

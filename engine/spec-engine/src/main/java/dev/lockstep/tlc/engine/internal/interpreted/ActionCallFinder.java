@@ -6,6 +6,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.internal.TimeLimit;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,9 +62,10 @@ public final class ActionCallFinder {
     hasGivenUp = true;
     spec.diagnostics()
         .warn(
-            "not all actions of the run are shown in full, because computing the steps from one of"
-                + " its states takes "
-                + need);
+            CheckCode.INEXACT_COUNTEREXAMPLE.with(
+                "not all actions of the run are shown in full, because computing the steps from one"
+                    + " of its states takes "
+                    + need));
     return List.of();
   }
 

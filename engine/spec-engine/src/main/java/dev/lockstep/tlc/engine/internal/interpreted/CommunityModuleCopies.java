@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.interpreted;
 
 import dev.lockstep.tlc.engine.internal.loading.BundledModules;
 import dev.lockstep.tlc.engine.internal.loading.ModuleOverrides;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -72,12 +73,13 @@ final class CommunityModuleCopies {
         if (overrides.isMissing(module, name) && warned.add(name)) {
           spec.diagnostics()
               .warn(
-                  "module %s, line %d: %s is evaluated as module %s defines it, because Lockstep lacks its Java override; to use the override, name TLC 1.8 and the CommunityModules with --tlc"
-                      .formatted(
-                          call.getLocation().source(),
-                          call.getLocation().beginLine(),
-                          name,
-                          module));
+                  CheckCode.JAVA_OPERATOR_UNUSED.with(
+                      "module %s, line %d: %s is evaluated as module %s defines it, because Lockstep lacks its Java override; to use the override, name TLC 1.8 and the CommunityModules with --tlc"
+                          .formatted(
+                              call.getLocation().source(),
+                              call.getLocation().beginLine(),
+                              name,
+                              module)));
         } else if (difference != null
             && !overrides.isRedirected(module)
             && copies.contains(module)
@@ -85,14 +87,15 @@ final class CommunityModuleCopies {
             && warned.add(name)) {
           spec.diagnostics()
               .warn(
-                  "module %s, line %d: %s is evaluated as %s defines it, but its Java override in the CommunityModules %s; if the spec relies on the override, remove this copy so that Lockstep's own %s is used"
-                      .formatted(
-                          call.getLocation().source(),
-                          call.getLocation().beginLine(),
-                          name,
-                          spec.diagnostics().fileOf(module),
-                          difference,
-                          module));
+                  CheckCode.JAVA_OPERATOR_UNUSED.with(
+                      "module %s, line %d: %s is evaluated as %s defines it, but its Java override in the CommunityModules %s; if the spec relies on the override, remove this copy so that Lockstep's own %s is used"
+                          .formatted(
+                              call.getLocation().source(),
+                              call.getLocation().beginLine(),
+                              name,
+                              spec.diagnostics().fileOf(module),
+                              difference,
+                              module)));
         }
       }
     }

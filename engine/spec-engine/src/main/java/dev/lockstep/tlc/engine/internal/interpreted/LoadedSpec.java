@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -7,13 +8,13 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.term.UncheckedAssumptions;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -138,7 +139,7 @@ public final class LoadedSpec {
   public static LoadedSpec forQueries(SpecSource source) throws SpecException {
     LoadedSpec spec = open(source, /* isForSearch= */ false);
     spec.assigned.checkEvaluated();
-    if (!UncheckedAssumptions.applyTo(source)) {
+    if (!CheckSession.request().has(CheckRequest.Flag.UNCHECKED_ASSUMPTIONS)) {
       spec.diagnostics.checkAssumptions(spec.tool);
     }
     return spec;
@@ -153,9 +154,9 @@ public final class LoadedSpec {
     // Clear the thread-local state that this thread may have left while evaluating another spec.
     TlcCompatibility.resetRandom();
     IdThread.resetCurrentState();
-    CheckSettings.current().maxSetSize().ifPresent(size -> TLCGlobals.setBound = size);
+    CheckSession.request().maxSetSize().ifPresent(size -> TLCGlobals.setBound = size);
 
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Diagnostic> warnings = new LinkedHashSet<>();
     PrintStream capturing = new TlcWarnings(warnings::add);
     ToolIO.out = capturing;
     ToolIO.err = capturing;
@@ -171,7 +172,7 @@ public final class LoadedSpec {
         throw diagnostics.ofLoading(e);
       }
       diagnostics.recordLoadWarnings();
-      if (CheckSettings.current().has(CheckSettings.Flag.NO_DEADLOCK)) {
+      if (CheckSession.request().has(CheckRequest.Flag.NO_DEADLOCK)) {
         allowDeadlock(tool.getModelConfig());
       }
       LoadedSpec spec = new LoadedSpec(source, tool, diagnostics, isForSearch);
@@ -190,8 +191,8 @@ public final class LoadedSpec {
     }
   }
 
-  private static FastTool newTool(SpecSource source, ModuleResolver resolver, Set<String> warnings)
-      throws IOException {
+  private static FastTool newTool(
+      SpecSource source, ModuleResolver resolver, Set<Diagnostic> warnings) throws IOException {
     String config = ModuleResolver.configBaseName(source);
     try {
       return new FastTool("", source.module(), config, resolver);

@@ -2,9 +2,9 @@ package dev.lockstep.tlc.engine.internal.interpreted;
 
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class Postconditions {
   static List<OpDefNode> of(FastTool tool, SpecSource source, boolean isForSearch)
       throws SpecException {
     List<OpDefNode> definitions = new ArrayList<>();
-    for (String name : CheckSettings.current().postconditions()) {
+    for (String name : CheckSession.request().postconditions()) {
       String[] parts = name.split("!", 2);
       ModuleNode module =
           tool.getSpecProcessor()

@@ -3,12 +3,13 @@ package dev.lockstep.tlc.engine.internal.interpreted;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
 import dev.lockstep.tlc.engine.internal.operators.TraceValues;
 import dev.lockstep.tlc.internal.TimeLimit;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ public final class StateAlias {
       Optional<Map<String, TlaValue>> fields =
           TraceValues.withTrace(prefix, () -> fields(prefix.getLast(), prefix.size(), next));
       // An alias that shows the arguments of the last action has no value in the initial state.
-      if (fields.isEmpty() && (i > 0 || !CheckSettings.current().has(Flag.TLC_SIMULATION))) {
+      if (fields.isEmpty() && (i > 0 || !CheckSession.request().has(Flag.TLC_SIMULATION))) {
         return trace;
       }
       aliased.add(
@@ -112,7 +113,8 @@ public final class StateAlias {
     } finally {
       IdThread.resetCurrentState();
     }
-    spec.diagnostics().warn(unusableWarning(definition.getName().toString(), why));
+    spec.diagnostics()
+        .warn(CheckCode.UNUSABLE_ALIAS.with(unusableWarning(definition.getName().toString(), why)));
     return Optional.empty();
   }
 

@@ -2,11 +2,13 @@ package dev.lockstep.tlc.engine.internal.loading;
 
 import static dev.lockstep.tlc.internal.MessageText.collapseWhitespace;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -90,7 +92,7 @@ public final class Diagnostics {
   private final SpecSource source;
   private final ModuleResolver resolver;
   private final ConfigErrors config;
-  private final Set<String> warnings = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final Set<Diagnostic> warnings = Collections.synchronizedSet(new LinkedHashSet<>());
 
   public Diagnostics(SpecSource source, ModuleResolver resolver) {
     this.source = source;
@@ -99,15 +101,27 @@ public final class Diagnostics {
   }
 
   /** Records a warning about a spec or configuration that TLC accepts. */
-  public void warn(String warning) {
+  public void warn(Diagnostic warning) {
     // The constraints that implement _POSSIBLE exclude no state, so they need no warning.
-    if (!warning.equals(TlcWarnings.WITHIN_CONSTRAINTS) || source.config().contains("CONSTRAINT")) {
-      warnings.add(warning);
+    boolean applies =
+        !warning.is(CheckCode.LIVENESS_WITH_CONSTRAINTS) || source.config().contains("CONSTRAINT");
+    if (applies && warnings.add(warning)) {
+      CheckSession.request().listener().warned(warning);
     }
   }
 
-  /** Returns the recorded warnings, without duplicates. */
+  /** Records a warning about a reduction. */
+  public void warn(String warning) {
+    warn(CheckCode.DOUBTFUL_REDUCTION.with(warning));
+  }
+
+  /** Returns the texts of the recorded warnings. */
   public List<String> warnings() {
+    return Diagnostic.texts(codedWarnings());
+  }
+
+  /** Returns the recorded warnings, without duplicates. */
+  public List<Diagnostic> codedWarnings() {
     synchronized (warnings) {
       return List.copyOf(warnings);
     }
@@ -134,7 +148,7 @@ public final class Diagnostics {
 
   public void checkConfig() throws SpecException {
     config.check();
-    config.warnings().forEach(this::warn);
+    config.warnings().forEach(text -> warn(CheckCode.CONFIGURATION.with(text)));
   }
 
   /**
@@ -143,9 +157,10 @@ public final class Diagnostics {
    */
   public void warnOfUnknownConstant(String name) {
     warn(
-        "%s gives %s a value, but module %s has no constant and no definition of that name: it is"
-                .formatted(source.configName(), name, source.module())
-            + " not used");
+        CheckCode.CONFIGURATION.with(
+            "%s gives %s a value, but module %s has no constant and no definition of that name: it is"
+                    .formatted(source.configName(), name, source.module())
+                + " not used"));
   }
 
   // ---- Loading
@@ -160,16 +175,18 @@ public final class Diagnostics {
             (module, translation) -> {
               if (translation.errors().isEmpty()) {
                 warn(
-                    "%s has no translation of its PlusCal algorithm: it was translated for this run, and the translation counts as one line: the line of BEGIN TRANSLATION, or else the line on which the algorithm's comment ends"
-                        .formatted(module));
+                    CheckCode.PLUSCAL_TRANSLATION.with(
+                        "%s has no translation of its PlusCal algorithm: it was translated for this run, and the translation counts as one line: the line of BEGIN TRANSLATION, or else the line on which the algorithm's comment ends"
+                            .formatted(module)));
               }
             });
-    resolver.warnings().forEach(this::warn);
+    resolver.warnings().forEach(text -> warn(CheckCode.JAVA_OPERATOR_UNUSED.with(text)));
     List<String> written = resolver.notInJava();
     if (!written.isEmpty()) {
       warn(
-          "the operators of %s are evaluated as they are written in TLA+: their classes on the path need another version of TLC, or libraries that are not there"
-              .formatted(String.join(", ", written)));
+          CheckCode.JAVA_OPERATOR_UNUSED.with(
+              "the operators of %s are evaluated as they are written in TLA+: their classes on the path need another version of TLC, or libraries that are not there"
+                  .formatted(String.join(", ", written))));
     }
   }
 
@@ -222,7 +239,7 @@ public final class Diagnostics {
           || exception.errorCode == EC.TLC_PARSING_FAILED2) {
         return ofParsing(exception);
       }
-      CheckSettings.current()
+      CheckSession.request()
           .listener()
           .failed(
               new ErrorDescription(
@@ -257,7 +274,7 @@ public final class Diagnostics {
     } catch (FrontEndException | RuntimeException e) {
       failure.addSuppressed(e);
     }
-    CheckSettings.current().listener().parsingFailed(output.toString(StandardCharsets.UTF_8));
+    CheckSession.request().listener().parsingFailed(output.toString(StandardCharsets.UTF_8));
     List<String> errors = TlcCompatibility.parserErrors(spec);
     SpecException unreadable = ofGrammar(output.toString(StandardCharsets.UTF_8), failure);
     if (unreadable != null) {

@@ -3,11 +3,11 @@ package dev.lockstep.tlc.engine.internal.loading;
 import dev.lockstep.tlc.PackedFile;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.internal.LoadingPurpose;
 import dev.lockstep.tlc.internal.ModulePath;
 import dev.lockstep.tlc.internal.SourceEncoding;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -128,7 +128,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
   @Override
   public List<String> postconditionModules() {
     List<String> modules = new ArrayList<>();
-    for (String name : CheckSettings.current().postconditions()) {
+    for (String name : CheckSession.request().postconditions()) {
       if (name.indexOf('!') > 0) {
         modules.add(name.substring(0, name.indexOf('!')));
       }

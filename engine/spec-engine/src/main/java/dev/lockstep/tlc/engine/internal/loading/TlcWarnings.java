@@ -2,6 +2,8 @@ package dev.lockstep.tlc.engine.internal.loading;
 
 import static dev.lockstep.tlc.internal.MessageText.collapseWhitespace;
 
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TlcWarnings extends PrintStream {
 
-  public static final String WITHIN_CONSTRAINTS =
+  private static final String WITHIN_CONSTRAINTS =
       "temporal properties were only checked for runs that never leave the constraints of the"
           + " configuration; if every fair run has to leave them, anything holds (Specifying"
           + " Systems, section 14.3.5)";
@@ -50,7 +52,7 @@ public final class TlcWarnings extends PrintStream {
   private static final String CONSTRAINTS_WARNING_PREFIX =
       "Declaring state or action constraints during liveness";
 
-  private final Consumer<String> listener;
+  private final Consumer<Diagnostic> listener;
 
   /**
    * Creates the stream.
@@ -58,7 +60,7 @@ public final class TlcWarnings extends PrintStream {
    * @param listener receives each warning. It may be called from any thread, and more than once for
    *     the same warning
    */
-  public TlcWarnings(Consumer<String> listener) {
+  public TlcWarnings(Consumer<Diagnostic> listener) {
     super(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     this.listener = listener;
   }
@@ -77,10 +79,11 @@ public final class TlcWarnings extends PrintStream {
       listener.accept(rewordCheckerWarning(message.substring(CHECKER_PREFIX.length())));
     } else if (message.startsWith(TRANSLATION_PREFIX)) {
       listener.accept(
-          message
-              .substring(TRANSLATION_PREFIX.length())
-              .replace(" filename since the last", " have both changed since the last")
-              .strip());
+          CheckCode.PLUSCAL_TRANSLATION.with(
+              message
+                  .substring(TRANSLATION_PREFIX.length())
+                  .replace(" filename since the last", " have both changed since the last")
+                  .strip()));
     } else if (message.contains(PARSER_PREFIX)) {
       reportPositioned(message.substring(message.indexOf(PARSER_PREFIX)));
     } else if (POSITIONED_WARNING.matcher(message).lookingAt()) {
@@ -88,7 +91,7 @@ public final class TlcWarnings extends PrintStream {
     } else {
       Matcher ofModule = MODULE_WARNING.matcher(message);
       if (ofModule.lookingAt()) {
-        listener.accept(collapseWhitespace(ofModule.group(1)));
+        listener.accept(CheckCode.OTHER_TLC_WARNING.with(collapseWhitespace(ofModule.group(1))));
       }
     }
   }
@@ -97,26 +100,51 @@ public final class TlcWarnings extends PrintStream {
     Matcher warning = POSITIONED_WARNING.matcher(warnings);
     while (warning.find()) {
       listener.accept(
-          "module %s, line %s, column %s: %s"
-              .formatted(
-                  warning.group(3),
-                  warning.group(1),
-                  warning.group(2),
-                  collapseWhitespace(warning.group(4).replaceFirst("^" + CHECKER_PREFIX, ""))));
+          CheckCode.OTHER_TLC_WARNING.with(
+              "module %s, line %s, column %s: %s"
+                  .formatted(
+                      warning.group(3),
+                      warning.group(1),
+                      warning.group(2),
+                      collapseWhitespace(
+                          warning.group(4).replaceFirst("^" + CHECKER_PREFIX, "")))));
     }
   }
 
-  private static String rewordCheckerWarning(String message) {
+  /** Returns the warning for temporal properties in a model with constraints. */
+  public static Diagnostic withinConstraints() {
+    return CheckCode.LIVENESS_WITH_CONSTRAINTS.with(WITHIN_CONSTRAINTS);
+  }
+
+  private static Diagnostic rewordCheckerWarning(String message) {
+    String text = collapseWhitespace(message.replace(HOW_TO_DISABLE, ""));
     if (message.startsWith("Failed to match ")
         && message.contains(" operator override ")
         && !message.contains("(no such ")) {
-      return collapseWhitespace(message.replace(HOW_TO_DISABLE, ""))
-          + " The definition in TLA+ is used instead. A method needs the name of its operator and"
-          + " as many parameters, and the spec must reach the module by EXTENDS, not by a named"
-          + " INSTANCE.";
+      return CheckCode.JAVA_OPERATOR_UNUSED.with(
+          text
+              + " The definition in TLA+ is used instead. A method needs the name of its operator"
+              + " and as many parameters, and the spec must reach the module by EXTENDS, not by a"
+              + " named INSTANCE.");
     }
     return message.startsWith(CONSTRAINTS_WARNING_PREFIX)
-        ? WITHIN_CONSTRAINTS
-        : collapseWhitespace(message.replace(HOW_TO_DISABLE, ""));
+        ? withinConstraints()
+        : codeOf(text).with(text);
+  }
+
+  /** Classifies a warning of TLC by its first words, before which TLC quotes no value. */
+  private static CheckCode codeOf(String text) {
+    if (text.startsWith("The subscript of the next-state relation")) {
+      return CheckCode.INCOMPLETE_SUBSCRIPT;
+    }
+    if (text.startsWith("The EXCEPT was applied to non-existing fields")) {
+      return CheckCode.EXCEPT_OF_UNKNOWN_FIELD;
+    }
+    if (text.matches("The variable \\S+ was changed while it is specified as UNCHANGED.*")) {
+      return CheckCode.UNCHANGED_VARIABLE_CHANGED;
+    }
+    return text.matches("The sets? .* less than two elements\\.")
+        ? CheckCode.SMALL_SYMMETRY_SET
+        : CheckCode.OTHER_TLC_WARNING;
   }
 }

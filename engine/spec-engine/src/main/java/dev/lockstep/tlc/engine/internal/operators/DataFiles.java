@@ -1,8 +1,8 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.internal.SourceEncoding;
 import dev.lockstep.tlc.internal.UserProcess;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
 import dev.lockstep.tlc.internal.settings.FileOverlay;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -33,7 +33,7 @@ final class DataFiles {
   /** Returns the path from which a file is read, which may be that of a temporary copy. */
   static Path source(Value file) {
     Path path = path(file);
-    return CheckSettings.current().overlay().map(files -> files.resolve(path)).orElse(path);
+    return CheckSession.request().overlay().map(files -> files.resolve(path)).orElse(path);
   }
 
   static byte[] read(Path file) {
@@ -66,7 +66,7 @@ final class DataFiles {
     Path folder = file.getParent();
     if (folder == null
         || Files.isDirectory(folder)
-        || CheckSettings.current().overlay().isPresent()) {
+        || CheckSession.request().overlay().isPresent()) {
       return;
     }
     try {
@@ -79,7 +79,7 @@ final class DataFiles {
   /** Writes a file. Workers take turns, so that their lines are not mixed. */
   static synchronized void write(Path file, byte[] content, OpenOption... options)
       throws IOException {
-    Optional<FileOverlay> overlay = CheckSettings.current().overlay();
+    Optional<FileOverlay> overlay = CheckSession.request().overlay();
     try {
       if (overlay.isPresent()) {
         overlay.get().write(file, content, options);

@@ -1,7 +1,8 @@
 package dev.lockstep.tlc.engine.internal.operators;
 
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.internal.UserProcess;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -78,7 +79,7 @@ public final class ProgramOperators {
     if (command.isEmpty()) {
       throw OperandValues.error("expected a command, not an empty sequence");
     }
-    if (!CheckSettings.current().has(CheckSettings.Flag.RUN_PROGRAMS)) {
+    if (!CheckSession.request().has(CheckRequest.Flag.RUN_PROGRAMS)) {
       throw OperandValues.error(
           "the spec runs the program %s, which only check --allow-programs permits"
               .formatted(command.getFirst()));

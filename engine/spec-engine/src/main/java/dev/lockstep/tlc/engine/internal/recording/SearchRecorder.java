@@ -5,10 +5,11 @@ import dev.lockstep.evaluator.internal.term.Term;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Tlc;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -30,7 +31,7 @@ public final class SearchRecorder {
   }
 
   private final LoadedSpec spec;
-  private final CheckSettings settings = CheckSettings.current();
+  private final CheckRequest request = CheckSession.request();
   private final @Nullable ActionCoverage coverage;
 
   /** TLC's actions, or null if neither its statistics nor a dump are wanted. */
@@ -39,7 +40,7 @@ public final class SearchRecorder {
   private @Nullable TlcActionCounts counts;
   private volatile @Nullable StateDump dump;
 
-  /** Creates a recorder for the current {@link CheckSettings}. */
+  /** Creates a recorder for the current {@link CheckRequest}. */
   public SearchRecorder(LoadedSpec spec, Optional<ActionCoverage> coverage) {
     this.spec = spec;
     this.coverage = coverage.orElse(null);
@@ -54,8 +55,8 @@ public final class SearchRecorder {
     if (coverage != null) {
       coverage.discardTallies();
     }
-    boolean wantsCounts = settings.has(CheckSettings.Flag.TLC_COVERAGE);
-    if (!wantsCounts && settings.dump().isEmpty()) {
+    boolean wantsCounts = request.has(CheckRequest.Flag.TLC_COVERAGE);
+    if (!wantsCounts && request.dump().isEmpty()) {
       return;
     } else if (!Tlc.current().jars().isEmpty()) {
       throw new SpecException(
@@ -68,13 +69,13 @@ public final class SearchRecorder {
       if (previous != null) {
         previous.discard();
       }
-      dump = settings.dump().isPresent() ? new StateDump(spec, settings.dump().get()) : null;
+      dump = request.dump().isPresent() ? new StateDump(spec, request.dump().get()) : null;
     } catch (IOException e) {
       throw dumpFailure(e);
     }
     if (wantsCounts) {
       counts = new TlcActionCounts(spec.tool(), rows);
-      settings.listener().coverageStarted(counts::snapshot);
+      request.listener().coverageStarted(counts::snapshot);
     }
   }
 
@@ -133,7 +134,7 @@ public final class SearchRecorder {
           case FileSystemException failure when failure.getReason() != null -> failure.getReason();
           default -> String.valueOf(cause.getMessage());
         };
-    String file = settings.dump().orElseThrow().file().toString();
+    String file = request.dump().orElseThrow().file().toString();
     return new SpecException(file, 0, 0, "the dump cannot be written: " + reason, cause);
   }
 }

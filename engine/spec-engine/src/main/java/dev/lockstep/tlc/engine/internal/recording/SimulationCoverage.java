@@ -1,6 +1,6 @@
 package dev.lockstep.tlc.engine.internal.recording;
 
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import tlc2.tool.Action;
 import tlc2.tool.impl.FastTool;
 
@@ -17,7 +17,7 @@ public final class SimulationCoverage {
   public SimulationCoverage(FastTool tool) {
     this.actions = new TlcActions(tool);
     this.counts = new TlcActionCounts(tool, actions);
-    CheckSettings.current().listener().coverageStarted(counts::snapshot);
+    CheckSession.request().listener().coverageStarted(counts::snapshot);
   }
 
   public void addInitialState() {

@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.recording;
 
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
-import dev.lockstep.tlc.internal.settings.CheckSettings.GraphDump;
+import dev.lockstep.tlc.internal.settings.CheckRequest.GraphDump;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.TlcLasso;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.internal.check.Conclusion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class LoopUnderView {
    *
    * @param loop the index of the state that follows the last state
    */
-  public static Optional<Result> correction(
+  public static Optional<Conclusion> correction(
       LoadedSpec spec,
       String property,
       List<TLCState> run,

@@ -8,8 +8,8 @@ import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
@@ -23,7 +23,8 @@ import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionSampler.FaultyRun;
 import dev.lockstep.tlc.internal.EngineErrors;
-import dev.lockstep.tlc.internal.sessions.TrustedReduction;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public final class ReductionGuard {
   }
 
   /** Returns the result, with the sample evaluated by TLC. */
-  public Result result() {
+  public Conclusion result() {
     return result(readsLevel -> new TlcStateSpace(spec, readsLevel));
   }
 
@@ -81,7 +82,7 @@ public final class ReductionGuard {
    *
    * @param replay confirms the steps of a run with TLC
    */
-  public Result result(
+  public Conclusion result(
       SearchModel model,
       ValueConverter values,
       List<SampledState> sample,
@@ -99,9 +100,11 @@ public final class ReductionGuard {
    * Returns the result. {@code space} creates the state space, given whether the spec reads the
    * level of a state.
    */
-  private <S> Result result(Function<Boolean, StateSpace<S>> space) {
-    Result holds = StepChecker.noViolation(counts);
-    if ((!hasView && !hasSymmetry) || counts.distinct() == 0 || TrustedReduction.isTrusted()) {
+  private <S> Conclusion result(Function<Boolean, StateSpace<S>> space) {
+    Conclusion holds = StepChecker.noViolation(counts);
+    if ((!hasView && !hasSymmetry)
+        || counts.distinct() == 0
+        || CheckSession.request().has(Flag.TRUSTED_REDUCTION)) {
       return holds;
     }
     // Discard what the spec prints from now on, because it belongs to no step of the search.
@@ -130,7 +133,7 @@ public final class ReductionGuard {
     }
   }
 
-  private <S> Optional<Result> sample(StateSpace<S> space) {
+  private <S> Optional<Conclusion> sample(StateSpace<S> space) {
     StateComparison<S> comparison =
         new StateComparison<>(space, hasView, tool.getModelConfig().getCheckDeadlock(), cancelled);
     int usualDepth = analysis.propertiesReadOmittedVariables() ? counts.depth() : Integer.MAX_VALUE;
@@ -142,7 +145,8 @@ public final class ReductionGuard {
               space.confirmRun(suspect.get().run()), suspect.get().fault().subject())
           .or(() -> reviewed(viewReview.withoutSample()));
     }
-    Optional<Result> temporal = reviewed(viewReview.afterSample(comparison, sampler.isComplete()));
+    Optional<Conclusion> temporal =
+        reviewed(viewReview.afterSample(comparison, sampler.isComplete()));
     comparison.difference().ifPresent(difference -> warn(space, difference));
     if (!sampler.isComplete()
         && !viewReview.hasCheckedAllStates()
@@ -152,13 +156,13 @@ public final class ReductionGuard {
     return temporal;
   }
 
-  private Result withoutSample(Result holds) {
+  private Conclusion withoutSample(Conclusion holds) {
     return reviewed(viewReview.withoutSample()).orElse(holds);
   }
 
   /** Returns the result of the {@link TemporalViewReview}, with a warning if it is a violation. */
-  private Optional<Result> reviewed(Optional<Result> result) {
-    if (result.flatMap(Result::violation).isPresent()) {
+  private Optional<Conclusion> reviewed(Optional<Conclusion> result) {
+    if (result.flatMap(Conclusion::violation).isPresent()) {
       warnOfHiddenRun();
     }
     return result;
@@ -174,7 +178,7 @@ public final class ReductionGuard {
    * Returns the violation that TLC's evaluator finds at the end of a run. If it finds none, records
    * a warning instead.
    */
-  private Optional<Result> confirmViolation(List<TLCState> run, String subject) {
+  private Optional<Conclusion> confirmViolation(List<TLCState> run, String subject) {
     StepChecker steps = new StepChecker(spec);
     TLCState last = run.getLast();
     List<TLCState> before = run.subList(0, run.size() - 1);
@@ -194,8 +198,8 @@ public final class ReductionGuard {
     List<TLCState> whole = finding.extendRun(before);
     var actions = new ActionCallFinder(spec).along(whole);
     try {
-      Result violated = steps.result(finding, before, actions, counts, Printed.NOTHING);
-      Result reviewed =
+      Conclusion violated = steps.result(finding, before, actions, counts, Printed.NOTHING);
+      Conclusion reviewed =
           CounterexampleReview.ofSearch(spec, cancelled).review(violated, whole, counts);
       if (!reviewed.equals(violated)) {
         return Optional.of(reviewed);

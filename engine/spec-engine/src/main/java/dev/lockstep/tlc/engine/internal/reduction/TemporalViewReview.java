@@ -1,14 +1,14 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.behaviours.UnreducedSearch;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -68,12 +68,12 @@ final class TemporalViewReview {
   }
 
   /** Reviews a model of which no sample could be evaluated. */
-  Optional<Result> withoutSample() {
+  Optional<Conclusion> withoutSample() {
     return isNeeded() && !trustsView() ? hiddenRead().flatMap(this::decide) : Optional.empty();
   }
 
   /** Reviews a model whose sample has no violation of safety. */
-  Optional<Result> afterSample(StateComparison<?> sample, boolean isSampleComplete) {
+  Optional<Conclusion> afterSample(StateComparison<?> sample, boolean isSampleComplete) {
     boolean hasDifference = sample.difference().isPresent();
     if (!isNeeded() || (isSampleComplete && !hasDifference)) {
       return Optional.empty();
@@ -94,9 +94,9 @@ final class TemporalViewReview {
   }
 
   /** Reviews a model whose search has ended at a loop that may close only up to the view. */
-  Result afterDoubtfulLoop(String doubt) {
+  Conclusion afterDoubtfulLoop(String doubt) {
     // A postcondition would see the counterexample and the registers of the first search.
-    Optional<Result> violated =
+    Optional<Conclusion> violated =
         spec.postconditions().isEmpty() ? search(STATES_IF_DOUBTFUL) : Optional.empty();
     if (violated.isPresent()) {
       return violated.get();
@@ -117,7 +117,7 @@ final class TemporalViewReview {
   }
 
   private static boolean trustsView() {
-    return CheckSettings.current().has(Flag.LIVENESS_UP_TO_VIEW);
+    return CheckSession.request().has(Flag.LIVENESS_UP_TO_VIEW);
   }
 
   private boolean isNeeded() {
@@ -143,8 +143,8 @@ final class TemporalViewReview {
                 .formatted(reader, String.join(", ", variables)));
   }
 
-  private Optional<Result> decide(String doubt) {
-    Optional<Result> violated = search(STATES_IF_DOUBTFUL);
+  private Optional<Conclusion> decide(String doubt) {
+    Optional<Conclusion> violated = search(STATES_IF_DOUBTFUL);
     if (violated.isPresent() || hasCheckedAllStates()) {
       return violated;
     }
@@ -162,13 +162,13 @@ final class TemporalViewReview {
     return !effects.needsChecker() && effects.output().isEmpty();
   }
 
-  private Optional<Result> search(int maxStates) {
+  private Optional<Conclusion> search(int maxStates) {
     if (!canSearchAgain()) {
       return Optional.empty();
     }
     try {
       UnreducedSearch search = new UnreducedSearch(spec, cancelled);
-      Optional<Result> violated = search.findViolation(maxStates, counts);
+      Optional<Conclusion> violated = search.findViolation(maxStates, counts);
       completeCounts = search.isComplete() ? Optional.of(search.counts()) : Optional.empty();
       return violated;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
 import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -57,8 +58,9 @@ final class ActionTlcBehaviour extends ActionBehaviour<TLCState> {
           .spec()
           .diagnostics()
           .warn(
-              "the last state has successors, but the constraints exclude them. As in TLC, that is"
-                  + " a deadlock in a simulation: use -deadlock to accept it");
+              CheckCode.DEADLOCK_BY_CONSTRAINTS.with(
+                  "the last state has successors, but the constraints exclude them. As in TLC, that"
+                      + " is a deadlock in a simulation: use -deadlock to accept it"));
     }
     return isDeadlock;
   }

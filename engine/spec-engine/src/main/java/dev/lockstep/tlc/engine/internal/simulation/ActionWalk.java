@@ -1,12 +1,13 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import dev.lockstep.tlc.engine.internal.behaviours.RunTemporalCheck;
 import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
 import dev.lockstep.tlc.engine.internal.recording.SimulationCoverage;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.TraceDescription;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ final class ActionWalk implements WalkStrategy<ActionBehaviour<?>> {
   final boolean generatesOneSuccessor;
   final boolean hasTemporalProperties;
 
-  private final CheckSettings settings = CheckSettings.current();
+  private final CheckRequest request = CheckSession.request();
   private final List<TLCState> initial;
   private final @Nullable SimulationCoverage coverage;
   private final Map<Thread, RunTemporalCheck> temporalChecks = new HashMap<>();
@@ -44,9 +45,9 @@ final class ActionWalk implements WalkStrategy<ActionBehaviour<?>> {
     this.initial = initial;
     this.actions = List.of(tool.getActions());
     this.generator = new SuccessorGenerator(tool);
-    this.generatesOneSuccessor = settings.has(Flag.GENERATE);
+    this.generatesOneSuccessor = request.has(Flag.GENERATE);
     this.hasTemporalProperties = !tool.livenessIsTrue();
-    this.coverage = settings.has(Flag.TLC_COVERAGE) ? new SimulationCoverage(tool) : null;
+    this.coverage = request.has(Flag.TLC_COVERAGE) ? new SimulationCoverage(tool) : null;
   }
 
   @Override
@@ -97,11 +98,11 @@ final class ActionWalk implements WalkStrategy<ActionBehaviour<?>> {
           step -> coverage.addStep(actions.get(step.action()), step.isWithinConstraints()));
     }
     SimulationControl control = model.control();
-    if (settings.has(Flag.ACTION_GRAPH)) {
+    if (request.has(Flag.ACTION_GRAPH)) {
       control.actionGraph().add(behaviour.taken);
     }
     if (!hasFinding) {
-      settings
+      request
           .listener()
           .behaviourEnded(
               control.workerOf(number), control.indexOf(number), () -> describe(behaviour));

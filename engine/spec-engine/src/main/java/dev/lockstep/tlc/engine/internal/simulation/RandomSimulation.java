@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Engine;
@@ -7,12 +9,12 @@ import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Progress;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.behaviours.MachineClosure;
@@ -29,16 +31,18 @@ import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
 import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.TimeLimit;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
+import dev.lockstep.tlc.internal.check.LoadedCheck;
 import dev.lockstep.tlc.internal.sessions.EvaluatorAttempts;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.EvaluatorTimings;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -72,7 +76,7 @@ import tlc2.value.RandomEnumerableValues;
  * evaluator also repeats a sample of the other behaviours. Lockstep's evaluator fails before it
  * would cause a side effect, so each side effect happens only once.
  */
-public abstract class RandomSimulation implements ModelChecker.Run {
+public abstract class RandomSimulation implements LoadedCheck {
 
   /** A violation or error that TLC found in a behaviour, with a supplier of a shorter run to it. */
   private record FailedBehaviour(
@@ -88,7 +92,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private final WalkStrategy<?> walk;
   private final SimulatorAdapter simulator;
   private final List<TLCState> initial = new ArrayList<>();
-  private final CheckSettings settings = CheckSettings.current();
+  private final CheckRequest request = CheckSession.request();
   private final AtomicLong numbers = new AtomicLong();
   private final LongAdder ended = new LongAdder();
   private final LongAdder generated;
@@ -105,16 +109,16 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   private volatile boolean hasCompiledBehaviour;
 
   /** The result for the first violation after which the simulation has continued. */
-  private volatile @Nullable Result firstPassed;
+  private volatile @Nullable Conclusion firstPassed;
 
   /** Loads the model. */
   protected RandomSimulation(SpecSource source, Search search, int workers, Engine engine)
       throws SpecException {
-    this.printed = new PrintBuffer(settings.listener());
+    this.printed = new PrintBuffer(request.listener());
     TlcCompatibility.redirectOutput(printed);
     this.spec = LoadedSpec.forSearch(source);
     new TlcDescriptions(spec).modelLoaded();
-    boolean isLikeTlc = settings.has(Flag.TLC_SIMULATION);
+    boolean isLikeTlc = request.has(Flag.TLC_SIMULATION);
     warnOfUncheckedProperties(spec, isLikeTlc);
     this.plan =
         search instanceof Search.Swarm swarm ? swarm.simulation() : (Search.Simulation) search;
@@ -139,13 +143,13 @@ public abstract class RandomSimulation implements ModelChecker.Run {
 
   private static @Nullable CompiledSimulationModel compile(
       LoadedSpec spec, Search.Simulation plan, EvaluatorAttempts attempts) {
-    CheckSettings settings = CheckSettings.current();
-    boolean isLikeTlc = settings.has(Flag.TLC_SIMULATION);
+    CheckRequest request = CheckSession.request();
+    boolean isLikeTlc = request.has(Flag.TLC_SIMULATION);
     SideEffects uses = new SideEffects(spec);
     Optional<SideEffects.Use> effect = uses.writes().or(uses::reads).or(uses::draws);
     if (plan.coverage()) {
       attempts.giveUp("only TLC counts the steps of each action");
-    } else if (settings.has(Flag.GENERATE)) {
+    } else if (request.has(Flag.GENERATE)) {
       attempts.giveUp("only TLC generates a successor without listing all");
     } else if (effect.isPresent() && !isLikeTlc) {
       attempts.giveUp("the spec uses " + effect.get().name());
@@ -174,26 +178,33 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       new ViolatedProperties(spec.tool())
           .temporalNames().stream()
               .map(name -> "a simulation does not check the temporal property " + name)
+              .map(CheckCode.UNCHECKED_PROPERTY::with)
               .forEach(spec.diagnostics()::warn);
     }
     // The names of the postconditions that Lockstep evaluates come first.
     spec.postconditionNames().stream()
         .skip(spec.postconditions().size())
         .map("a simulation does not check %s, which is about all states"::formatted)
+        .map(CheckCode.UNCHECKED_PROPERTY::with)
         .forEach(spec.diagnostics()::warn);
     TlcCompatibility.configuredNames(spec.tool().getModelConfig(), "getPeriodic")
-        .forEach(name -> spec.diagnostics().warn("a simulation does not check _PERIODIC " + name));
+        .forEach(
+            name ->
+                spec.diagnostics()
+                    .warn(
+                        CheckCode.UNCHECKED_PROPERTY.with(
+                            "a simulation does not check _PERIODIC " + name)));
   }
 
   @Override
-  public Result check() throws SpecException {
+  public Conclusion execute() throws SpecException {
     try {
       return start(0, this::simulate).get();
     } catch (InterruptedException e) {
       cancel();
       // The caller has stopped waiting, and a single step may need any amount of time and memory.
       workerLimits.forEach(TimeLimit::end);
-      return StepChecker.noViolation(progress()).inconclusive("it was ended early");
+      return StepChecker.noViolation(progress()).inconclusive(CheckCode.ENDED_EARLY);
     } catch (ExecutionException e) {
       cancel();
       Throwable cause = e;
@@ -202,7 +213,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
       }
       return switch (cause) {
         case OutOfMemoryError ignored ->
-            StepChecker.noViolation(progress()).inconclusive("memory ran out");
+            StepChecker.noViolation(progress()).inconclusive(CheckCode.MEMORY_RAN_OUT);
         case SpecException exception -> throw exception;
         case EngineErrors.Disagreement disagreement -> throw disagreement;
         case null, default -> throw new IllegalStateException(cause);
@@ -218,20 +229,21 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     return task;
   }
 
-  private Result simulate() throws SpecException, InterruptedException, ExecutionException {
+  private Conclusion simulate() throws SpecException, InterruptedException, ExecutionException {
     RandomEnumerableValues.setSeed(plan.seed());
     try {
       steps.checkAssumptionsAndGenerate(this::checkInitialState);
     } catch (CheckFailure finding) {
       return conclude(finding, null);
     }
-    settings.listener().initialStatesComputed(generated.sum(), initial.size());
+    request.listener().initialStatesComputed(generated.sum(), initial.size());
     if (initial.isEmpty()) {
       return StepChecker.noViolation(progress())
-          .inconclusive("there is no initial state within the constraints");
+          .inconclusive(
+              CheckCode.NO_INITIAL_STATE.with("there is no initial state within the constraints"));
     }
     walk.prepare();
-    settings.listener().simulationStarted(control);
+    request.listener().simulationStarted(control);
     control.setWalking(true);
     long initialStates = generated.sum();
     List<Future<Boolean>> others = new ArrayList<>();
@@ -256,7 +268,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
     if (postcondition.isPresent()) {
       return StepChecker.violated(postcondition.get(), List.of(), OptionalInt.empty(), progress());
     }
-    Result passed = firstPassed;
+    Conclusion passed = firstPassed;
     if (passed != null) {
       return passed
           .violation()
@@ -264,19 +276,23 @@ public abstract class RandomSimulation implements ModelChecker.Run {
           .orElse(passed);
     }
     if (hasExited() && ended.sum() == 0) {
-      spec.diagnostics().warn("the spec ended the simulation before its first behaviour");
+      spec.diagnostics()
+          .warn(
+              CheckCode.ENDED_BY_SPEC.with(
+                  "the spec ended the simulation before its first behaviour"));
     } else if (hasExited() && !control.isLikeTlc) {
-      spec.diagnostics().warn("the spec ended the simulation with TLCSet(\"exit\", TRUE)");
+      spec.diagnostics()
+          .warn(
+              CheckCode.ENDED_BY_SPEC.with(
+                  "the spec ended the simulation with TLCSet(\"exit\", TRUE)"));
     }
     return StepChecker.noViolation(progress())
         .inconclusive(
             all
-                ? String.format(
-                    Locale.ROOT,
-                    "no violation in %,d random behaviour%s, which proves nothing about others",
-                    ended.sum(),
-                    ended.sum() == 1 ? "" : "s")
-                : "it was ended early");
+                ? CheckCode.SIMULATION_ENDED.with(
+                    "no violation in %s, which proves nothing about others"
+                        .formatted(TextFormats.count(ended.sum(), "random behaviour")))
+                : CheckCode.ENDED_EARLY);
   }
 
   private void checkInitialState(TLCState state) {
@@ -325,8 +341,9 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   }
 
   /** Returns the result for the finding that ends the simulation. */
-  private Result conclude(CheckFailure finding, @Nullable TlcRun behaviour) throws SpecException {
-    Result result = result(finding, behaviour);
+  private Conclusion conclude(CheckFailure finding, @Nullable TlcRun behaviour)
+      throws SpecException {
+    Conclusion result = result(finding, behaviour);
     control.setWalking(false);
     // A postcondition may write the counterexample to a file.
     if (result
@@ -349,7 +366,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
         .findFirst();
   }
 
-  private Result result(CheckFailure finding, @Nullable TlcRun behaviour) throws SpecException {
+  private Conclusion result(CheckFailure finding, @Nullable TlcRun behaviour) throws SpecException {
     control.setRun(behaviour);
     control.beginExplaining();
     try {
@@ -365,7 +382,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
         return steps.result(
             finding.violation().orElseThrow(), run, loop.getAsInt(), calls, progress());
       }
-      Result unreviewed = steps.result(finding, run, calls, progress(), printed());
+      Conclusion unreviewed = steps.result(finding, run, calls, progress(), printed());
       // The review may replace the run with another one.
       control.setRun(null);
       return CounterexampleReview.ofSimulation(spec, () -> cancelled)
@@ -542,7 +559,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
               finding.get(),
               () -> walk.shorten(behaviour, model, () -> cancelled));
       goesOn =
-          settings.has(Flag.CONTINUE) && !failed.run().hasError() && failed.run().loop().isEmpty();
+          request.has(Flag.CONTINUE) && !failed.run().hasError() && failed.run().loop().isEmpty();
       if (goesOn) {
         pass(failed);
       } else {
@@ -561,13 +578,13 @@ public abstract class RandomSimulation implements ModelChecker.Run {
 
   /** Reports a violation after which the simulation continues. */
   private synchronized void pass(FailedBehaviour failed) throws SpecException {
-    Result result = result(failed.finding(), shortest(failed));
-    Result earlier = firstPassed;
+    Conclusion result = result(failed.finding(), shortest(failed));
+    Conclusion earlier = firstPassed;
     if (earlier == null || (earlier.violation().isEmpty() && result.violation().isPresent())) {
       firstPassed = result;
     }
     if (result.violation().isPresent()) {
-      settings.listener().violated(result);
+      request.listener().violated(result.toResult());
     }
   }
 
@@ -615,7 +632,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   }
 
   @Override
-  public Optional<Result> found() {
+  public Optional<Conclusion> provisional() {
     return Optional.ofNullable(found)
         .flatMap(first -> steps.resultWithoutRun(first.finding(), progress()))
         .filter(result -> MachineClosure.isEvident(spec.tool()));
@@ -627,8 +644,8 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   }
 
   @Override
-  public List<String> warnings() {
-    return spec.diagnostics().warnings();
+  public List<Diagnostic> codedWarnings() {
+    return spec.diagnostics().codedWarnings();
   }
 
   @Override
@@ -637,7 +654,7 @@ public abstract class RandomSimulation implements ModelChecker.Run {
   }
 
   @Override
-  public SearchResult with(Result result) {
+  public SearchResult with(ModelChecker.Result result) {
     FailedBehaviour first = found;
     long behaviours = first == null ? ended.sum() : first.number();
     return new SearchResult(

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
 import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
@@ -10,8 +11,8 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.operators.Registers;
 import dev.lockstep.tlc.engine.internal.operators.RunningCheck;
 import dev.lockstep.tlc.engine.internal.operators.TraceValues;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.SimulationStatistics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ final class SimulationControl extends RunningCheck implements RunContext, Simula
   final LongAdder generated = new LongAdder();
   final LongAdder begun = new LongAdder();
 
-  private final CheckSettings options = CheckSettings.current();
+  private final CheckRequest options = CheckSession.request();
   private final LoadedSpec spec;
   private final Search.Simulation plan;
   private final int workers;

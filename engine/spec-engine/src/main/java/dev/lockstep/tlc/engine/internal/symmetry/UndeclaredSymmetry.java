@@ -3,9 +3,11 @@ package dev.lockstep.tlc.engine.internal.symmetry;
 import dev.lockstep.tlc.Interchangeable;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
-import dev.lockstep.tlc.internal.settings.CheckSettings;
+import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.SymmetryReport;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -111,8 +113,8 @@ public final class UndeclaredSymmetry {
    * sound. This method must be called before the first fingerprint is computed.
    */
   public static void useIfAsked(LoadedSpec spec) {
-    CheckSettings settings = CheckSettings.current();
-    if (settings.has(CheckSettings.Flag.USE_SYMMETRY)) {
+    CheckRequest settings = CheckSession.request();
+    if (settings.has(CheckRequest.Flag.USE_SYMMETRY)) {
       SymmetryReport report =
           spec.tool().livenessIsTrue() ? new UndeclaredSymmetry(spec).use() : unused(TEMPORAL);
       settings.symmetryListener().ifPresent(listener -> listener.accept(report));
@@ -147,9 +149,9 @@ public final class UndeclaredSymmetry {
 
   /** Reports the undeclared symmetry of a model, if its check was large enough for it to matter. */
   public static void suggestAfter(LoadedSpec spec, Result result) {
-    CheckSettings settings = CheckSettings.current();
+    CheckRequest settings = CheckSession.request();
     if (settings.symmetryListener().isEmpty()
-        || settings.has(CheckSettings.Flag.USE_SYMMETRY)
+        || settings.has(CheckRequest.Flag.USE_SYMMETRY)
         || result.verdict() == Verdict.VIOLATED
         || (result.distinct() < MIN_STATES && result.elapsed().toSeconds() < MIN_SECONDS)
         || !hasTwoNames(spec)) {
@@ -202,7 +204,8 @@ public final class UndeclaredSymmetry {
 
   /** Returns whether a declared symmetry was left out, of which the user has been warned. */
   private boolean hasDroppedSymmetry() {
-    return spec.diagnostics().warnings().stream().anyMatch(text -> text.contains("SYMMETRY"));
+    return spec.diagnostics().codedWarnings().stream()
+        .anyMatch(each -> each.is(CheckCode.SYMMETRY_DROPPED));
   }
 
   private String stringAdvice() {

@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.engine.internal.temporal;
 
-import dev.lockstep.tlc.internal.settings.CheckSettings;
-import dev.lockstep.tlc.internal.settings.CheckSettings.Flag;
+import dev.lockstep.tlc.engine.internal.CheckSession;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 
 /**
  * The points of a search at which the temporal properties are checked on the states found so far.
@@ -19,7 +19,7 @@ public final class EarlyCheckSchedule {
 
   private static final int GROWTH = 4;
 
-  private final boolean includesLoops = !CheckSettings.current().has(Flag.LIVENESS_AT_END);
+  private final boolean includesLoops = !CheckSession.request().has(Flag.LIVENESS_AT_END);
   private long nextCheck = FIRST_CHECK;
 
   /**

@@ -55,7 +55,8 @@ public final class PlantedFault {
             directory,
             1,
             1 << 20)
-        .check(translator, model);
+        .check(translator, model)
+        .toResult();
   }
 
   private static ExprNode body(LoadedSpec spec, String name) {

@@ -1,0 +1,43 @@
+package dev.lockstep.tlc.internal.check;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.ModelChecker.Result;
+import dev.lockstep.tlc.SpecException;
+import java.util.List;
+import java.util.Optional;
+
+/** A check inside a copy of TLC. It adds the codes of reasons and warnings to the released type. */
+public interface LoadedCheck extends ModelChecker.Run {
+
+  /** Runs the check. This method is called once. */
+  Conclusion execute() throws SpecException;
+
+  /**
+   * Returns a violation whose counterexample is still being constructed. Any thread may call this
+   * method at any time.
+   */
+  default Optional<Conclusion> provisional() {
+    return Optional.empty();
+  }
+
+  /** Returns the warnings so far. Any thread may call this method at any time. */
+  default List<Diagnostic> codedWarnings() {
+    return List.of();
+  }
+
+  @Override
+  default Result check() throws SpecException {
+    return execute().toResult();
+  }
+
+  @Override
+  default Optional<Result> found() {
+    return provisional().map(Conclusion::toResult);
+  }
+
+  @Override
+  default List<String> warnings() {
+    return Diagnostic.texts(codedWarnings());
+  }
+}
