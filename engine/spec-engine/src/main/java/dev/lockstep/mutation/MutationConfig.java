@@ -9,7 +9,7 @@ import java.util.List;
 /** A model with its parsed configuration, which names the properties that the model checks. */
 record MutationConfig(SpecSource source, Configuration configuration) {
 
-  /** The property name under which a deadlock is reported. It is not the name of an operator. */
+  /** The property name under which a deadlock is reported. */
   static final String DEADLOCK = "deadlock";
 
   /** Reads the configuration of a model. */
@@ -33,11 +33,13 @@ record MutationConfig(SpecSource source, Configuration configuration) {
   /** Returns a version of the model that checks only {@code property}. */
   SpecSource checkingOnly(String property) {
     boolean invariant = configuration.names(Configuration.INVARIANT).contains(property);
-    boolean deadlock = property.equals(DEADLOCK);
+    boolean temporal = configuration.names(Configuration.PROPERTY).contains(property);
+// The user may have given the same name to a definition.
+boolean deadlock = property.equals(DEADLOCK) && configuration.checksDeadlock();
     return with(
         configuration.checking(
             invariant ? List.of(property) : List.of(),
-            invariant || deadlock ? List.of() : List.of(property),
+            temporal && !invariant ? List.of(property) : List.of(),
             deadlock));
   }
 

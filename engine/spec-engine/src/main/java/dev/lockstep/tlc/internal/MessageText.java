@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.internal;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 /** Static helpers that fit values and TLC's output into a message of one line. */
 public final class MessageText {
   private MessageText() {}
@@ -13,5 +15,25 @@ public final class MessageText {
   /** Strips a text, and replaces each run of whitespace in it with one space. */
   public static String collapseWhitespace(String text) {
     return text.strip().replaceAll("\\s+", " ");
+  }
+
+  /**
+   * Returns a text of the same length in which the quoted strings are overwritten. A search in that
+   * text finds TLC's own words, but not those of a string in the user's spec.
+   */
+  public static String maskStrings(String text) {
+    return Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"").matcher(text).replaceAll(string -> "\"".repeat(string.group().length()));
+  }
+
+  /** Removes the matches of a pattern that are not inside a quoted string. */
+  public static String removeOutsideStrings(Pattern pattern, String text) {
+    StringBuilder rest = new StringBuilder();
+    Matcher match = pattern.matcher(maskStrings(text));
+    int from = 0;
+    while (match.find()) {
+      rest.append(text, from, match.start());
+      from = match.end();
+    }
+    return rest.append(text, from, text.length()).toString();
   }
 }

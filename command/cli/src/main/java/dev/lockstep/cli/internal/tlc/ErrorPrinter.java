@@ -1,11 +1,10 @@
 package dev.lockstep.cli.internal.tlc;
 
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import dev.lockstep.tlc.internal.settings.TraceDescription;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,18 +12,7 @@ import java.util.regex.Pattern;
 /** Prints the errors of a spec or a configuration, and determines TLC's exit code for them. */
 final class ErrorPrinter {
 
-  /** The codes of TLC's messages about evaluation errors, by their first words. */
-  private static final Map<String, Integer> CODE_OF_BEGINNING =
-      Map.of(
-          "Evaluating assumption", Code.ASSUMPTION_FAILED,
-          "Evaluating postcondition", Code.POSTCONDITION_FAILED,
-          "Evaluating invariant", Code.INVARIANT_FAILED,
-          "Evaluating action property", Code.ACTION_PROPERTY_FAILED,
-          "Successor state is not completely", Code.INCOMPLETE_SUCCESSOR,
-          "State is not completely", Code.INCOMPLETE_INITIAL_STATE,
-          "No next state actions", Code.NO_NEXT_ACTION,
-          "TLC cannot handle the temporal formula", Code.UNSUPPORTED_TEMPORAL_FORMULA,
-          "This was a Java StackOverflowError", Code.STACK_OVERFLOW);
+  
 
   private static final Pattern ABORT =
       Pattern.compile(
@@ -32,13 +20,12 @@ final class ErrorPrinter {
               + " (\\S+)\\s+)\\S+AbortException\\s+\\*{3} Abort messages: \\d+(.*)");
   private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
 
-  /** Matches Lockstep's messages about the sections of a configuration that it reads itself. */
-  private static final Pattern UNDEFINED = Pattern.compile(", but module \\w+ has no such ");
+  
 
   /** The first line of TLC's message about an error that has no code. Editors look for it. */
   private static final String UNEXPECTED = "TLC threw an unexpected exception.";
 
-  private static final String SET_OVERFLOW = "Overflow when computing the number of elements";
+  
 
   private final Messages messages;
   private final TracePrinter traces;
@@ -49,10 +36,10 @@ final class ErrorPrinter {
   }
 
   /** Prints an error that occurred while the model was loaded, and returns the exit code. */
-  int printLoadingError(SpecException failure, RunListener events) {
+  int printLoadingError(SpecException failure, String text, RunListener events) {
     Optional<String> parserOutput = events.parserOutput();
     Optional<ErrorDescription> error = events.error();
-    if (parserOutput.isPresent() || (error.isEmpty() && isInModule(failure))) {
+    if (parserOutput.isPresent() || isInModule(failure, error)) {
       messages.line(
           parserOutput.map(ErrorPrinter::withoutAborts).orElseGet(() -> asParserOutput(failure)));
       events.endParsing();
@@ -60,18 +47,10 @@ final class ErrorPrinter {
       return messages.error(
           Code.PARSING_FAILED,
           "Parsing or semantic analysis failed."
-              + (messages.isForTool() ? "" : "\n" + text(failure)));
+              + (messages.isForTool() ? "" : "\n" + text));
     }
     events.endParsing();
-    if (error.isPresent()) {
-      return messages.error(error.get().code(), String.join("\n", error.get().messages()));
-    }
-    String text = text(failure);
-    if (text.contains("no next-state relation")) {
-      return messages.error(Code.NO_NEXT_ACTION, text);
-    }
-    return messages.error(
-        UNDEFINED.matcher(text).find() ? Code.UNDEFINED_NAME : Code.GENERAL, text);
+    return messages.error(error.map(ErrorDescription::code).orElse(Code.GENERAL), error.flatMap(ErrorDescription::message).orElse(text));
   }
 
   /** Rewrites the fatal errors of the bundled parser in the form that TLC 1.8 gives them. */
@@ -91,9 +70,9 @@ final class ErrorPrinter {
         + "\n\n";
   }
 
-  private static boolean isInModule(SpecException failure) {
-    return failure.file().endsWith(".tla")
-        && !String.valueOf(failure.getMessage()).startsWith("cannot ");
+  /** Returns whether Lockstep itself has rejected the text of a module. */
+  private static boolean isInModule(SpecException failure, Optional<ErrorDescription> error) {
+    return error.isPresent() ? error.get().code() == Code.PARSING_FAILED : failure.file().endsWith(".tla") && failure.getCause() == null;
   }
 
   /** Formats an error that Lockstep has found in a module like an error of TLC's parser. */
@@ -126,14 +105,10 @@ final class ErrorPrinter {
       TraceDescription trace,
       boolean hasInitialStates) {
     ErrorDescription error =
-        described.orElse(new ErrorDescription(Code.GENERAL, false, List.of(), ""));
-    String text = mainMessage(error.messages()).orElse(fallback);
+        described.orElse(new ErrorDescription(Code.GENERAL, Optional.empty()));
+    String text = error.message().orElse(fallback);
     int code =
-        CODE_OF_BEGINNING.entrySet().stream()
-            .filter(known -> text.startsWith(known.getKey()))
-            .map(Map.Entry::getValue)
-            .findFirst()
-            .orElse(error.code());
+        error.code();
     int status = messages.error(code, wording(code, text, trace));
     if (code == Code.ASSUMPTION_FAILED || code == Code.POSTCONDITION_FAILED) {
       return status;
@@ -144,7 +119,7 @@ final class ErrorPrinter {
     }
     if (error.positions().isBlank()) {
       // There are no positions if a state contains a set that is too large to be enumerated.
-      return text.contains(SET_OVERFLOW) ? ExitStatus.EVALUATION : status;
+      return error.isSetOverflow() ? ExitStatus.EVALUATION : status;
     }
     int nested =
         messages.error(
@@ -158,36 +133,24 @@ final class ErrorPrinter {
     if (code == Code.INVARIANT_FAILED) {
       return status;
     }
-    return error.decidesExitCode() && !trace.states().isEmpty()
-        ? ExitStatus.of(error.code())
+    return error.causeCode().isPresent() && !trace.states().isEmpty()
+        ? ExitStatus.of(error.causeCode().getAsInt())
         : nested;
   }
 
   /** Returns the text of an error, which is then the same for both engines. */
   private static String wording(int code, String text, TraceDescription trace) {
-    if (code == Code.STACK_OVERFLOW) {
-      return "This was a Java StackOverflowError. A definition recurses without end, or needs a"
-          + " larger stack, as with Java's option -Xss64m. In an action, TLC also recurses for each"
-          + " element of a \\A, unless you write that guard as (\\A ...) = TRUE.";
-    }
     if (code == Code.GENERAL && !trace.states().isEmpty() && !text.startsWith(UNEXPECTED)) {
       return UNEXPECTED + "\nThe exception was a java.lang.RuntimeException\n: " + text;
     }
-    return text.replace(" not assigned: ", " not defined: ");
+    return code == Code.INCOMPLETE_SUCCESSOR ? text.replace(" not assigned: ", " not defined: ") : text;
   }
 
-  /** Returns the message that contains the others, because TLC repeats an error with context. */
-  private static Optional<String> mainMessage(List<String> texts) {
-    return texts.stream()
-        .filter(text -> CODE_OF_BEGINNING.keySet().stream().anyMatch(text::startsWith))
-        .findFirst()
-        .or(() -> texts.stream().findFirst());
-  }
 
   /** Returns Lockstep's own message with its position. */
-  static String text(SpecException failure) {
-    if (failure.line() == 0 && String.valueOf(failure.getMessage()).startsWith("this ")) {
-      // The message is about a whole file or directory, which it does not name.
+  static String text(SpecException failure, Optional<Search.Checkpoints> checkpoints) {
+if (checkpoints.filter(plan -> plan.directory().toString().equals(failure.file())).isPresent()) {
+// The message is about the directory, which it does not name.
       return failure.file() + ": " + failure.getMessage();
     }
     String position =

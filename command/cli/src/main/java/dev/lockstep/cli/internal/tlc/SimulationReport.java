@@ -87,13 +87,11 @@ final class SimulationReport {
     if (statistics.isEmpty() || error.isEmpty() || run.isEmpty()) {
       return usual;
     }
-    String text = String.join("\n", error.get().messages());
-    if (text.startsWith("Successor state is not completely")) {
-      return usual;
-    }
-    return text.startsWith("Evaluating invariant") || text.startsWith("Evaluating action property")
-        ? ExitStatus.SAFETY_EVALUATION
-        : ExitStatus.ERROR;
+    return switch (error.get().code()) {
+case Code.INCOMPLETE_SUCCESSOR -> usual;
+case Code.INVARIANT_FAILED, Code.ACTION_PROPERTY_FAILED -> ExitStatus.SAFETY_EVALUATION;
+default -> ExitStatus.ERROR;
+};
   }
 
   /** Prints the progress, and updates the graph of actions. */

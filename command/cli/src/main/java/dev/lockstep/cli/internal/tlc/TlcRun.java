@@ -59,6 +59,7 @@ final class TlcRun {
   private final ErrorPrinter errors;
   private final Statistics statistics;
   private final SimulationReport simulation;
+private final Optional<Search.Checkpoints> checkpoints;
 
   /** The tasks that delete the checkpoint. They wait until the verdict has been printed. */
   private final List<Runnable> cleanups = new CopyOnWriteArrayList<>();
@@ -92,6 +93,7 @@ final class TlcRun {
             options.simulation ? Optional.of(simulation) : Optional.empty(),
             userOutput);
     this.errors = new ErrorPrinter(messages, traces);
+this.checkpoints = checkpoints();
   }
 
   /** Checks the model, and returns the exit code. */
@@ -115,7 +117,7 @@ final class TlcRun {
     try {
       return simulation.conclude(report(search(extend(files.source(config), files))));
     } catch (SpecException e) {
-      return events.isLoaded() ? report(e) : errors.printLoadingError(e, events);
+      return events.isLoaded() ? report(e) : errors.printLoadingError(e, ErrorPrinter.text(e, checkpoints), events);
     } finally {
       events.endParsing();
     }
@@ -260,7 +262,7 @@ final class TlcRun {
     if (options.simulation) {
       return simulation.plan(seed);
     }
-    return new Search.Exhaustive(/* coverage= */ false, checkpoints());
+    return new Search.Exhaustive(/* coverage= */ false, checkpoints);
   }
 
   private Optional<Search.Checkpoints> checkpoints() {
@@ -342,7 +344,7 @@ final class TlcRun {
             ? events.printPostconditions()
             : errors.printEvaluationError(
                 events.error(),
-                ErrorPrinter.text(failure),
+                ErrorPrinter.text(failure, checkpoints),
                 events.description(run),
                 events.hasInitialStates());
     dumpTrace(run, OptionalInt.empty());

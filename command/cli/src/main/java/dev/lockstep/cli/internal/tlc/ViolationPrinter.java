@@ -64,7 +64,7 @@ final class ViolationPrinter {
                   error.or(
                       () ->
                           Optional.of(
-                              new ErrorDescription(Code.ASSERTION_FALSE, true, List.of(), ""))),
+                              new ErrorDescription(Code.ASSERTION_FALSE, Optional.empty()))),
                   "The first argument of Assert evaluated to FALSE; the second argument was:\n"
                       + violation.detail(),
                   trace,

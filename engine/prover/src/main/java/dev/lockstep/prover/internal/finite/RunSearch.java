@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
@@ -298,7 +299,7 @@ final class RunSearch {
    * so. An overflow ends only the current run, and does not affect the others.
    */
   private boolean noteOverflow(SpecException error) {
-    boolean overflow = OVERFLOW.matcher(String.valueOf(error.getMessage())).find();
+    boolean overflow = OVERFLOW.matcher(MessageText.maskStrings(String.valueOf(error.getMessage()))).find();
     truncated |= overflow;
     return overflow;
   }

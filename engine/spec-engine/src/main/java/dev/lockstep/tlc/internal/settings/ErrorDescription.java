@@ -1,16 +1,23 @@
 package dev.lockstep.tlc.internal.settings;
 
-import java.util.List;
+import java.util.OptionalInt;
+import java.util.Optional;
 
 /**
- * An error in loading or evaluating a spec, in TLC's words.
+ * An error in loading or evaluating a spec, in TLC's terms.
  *
  * @param code the code of TLC's message
- * @param decidesExitCode whether TLC derives its exit code from {@code code}. It does so for an
+ * @param message TLC's main message, unless the message of Lockstep's exception is to be shown
+ * @param causeCode the code of the cause, if TLC derives its exit code from that. It does so for an
  *     error in a temporal property, or in an operator that is implemented in Java
- * @param messages TLC's messages, of which the first is the main one
  * @param positions TLC's numbered list of the nested expressions that it was evaluating, or an
  *     empty string
+ * @param isSetOverflow whether a set is too large to be enumerated
  */
-public record ErrorDescription(
-    int code, boolean decidesExitCode, List<String> messages, String positions) {}
+public record ErrorDescription(int code, Optional<String> message, OptionalInt causeCode, String positions, boolean isSetOverflow) {
+
+  /** Creates a description of an error that is not in the evaluation of an expression. */
+  public ErrorDescription(int code, Optional<String> message) {
+    this(code, message, OptionalInt.empty(), "", false);
+  }
+}

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.tlc.engine.internal.TlcErrors;
+import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
-import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,12 +42,9 @@ public final class EvaluationFailure {
   private static final Pattern STACK =
       Pattern.compile("(?s)\\s*The error occurred when TLC was evaluating the nested.*");
 
-  private static final Pattern ASSERT =
-      Pattern.compile(
-          "The first argument of Assert evaluated to FALSE; the second argument was: \"?(.*?)\"?"
-              + "(?: \\(in the (?:initial|next) state .*)?$");
+  private static final Pattern ERROR_LABEL = Pattern.compile("Error:");
 
-  private static final Pattern IN_STATE =
+private static final Pattern IN_STATE =
       Pattern.compile("(?s)(.*?) While working on the (initial|next) state: ?(.*)");
 
   /**
@@ -57,24 +54,7 @@ public final class EvaluationFailure {
   private static final Pattern EXCEPTION_CLASS =
       Pattern.compile("^(?:[a-z]\\w*\\.)+[\\w$]*(?:Exception|Error): ");
 
-  /**
-   * The message in which TLC gives the position of the offending formula. That position takes
-   * precedence over the call stack, which has other positions because TLC evaluates invariants
-   * while it generates the initial states.
-   */
-  private static final String NOT_BOOLEAN = "TLC expected a boolean value, but did not find one.";
-
-  private static final String OVERFLOW = "StackOverflowError";
-
-  /**
-   * Matches an out-of-memory error. TLC passes on only the text of the error if it is thrown in an
-   * operator or in another thread. The same words in the middle of a sentence come from a string in
-   * the spec, and do not match.
-   */
-  private static final Pattern MEMORY =
-      Pattern.compile(
-          "(?m)(?:^(?:[\\w.$]*: )*|The exception was a )"
-              + "(?:java\\.lang\\.OutOfMemoryError|Java heap space|GC overhead limit exceeded)");
+  
 
   /**
    * Matches the text that TLC puts before an error in a value that it evaluates only to compute a
@@ -83,22 +63,19 @@ public final class EvaluationFailure {
   private static final Pattern FINGERPRINT =
       Pattern.compile("(?s)TLC was unable to fingerprint\\..*?Reason:");
 
-  /**
-   * Matches a failure of the files that hold TLC's queue, trace and fingerprints. TLC reports the
-   * failure of an operator that uses a file in other words.
-   */
-  private static final Pattern FILES =
-      Pattern.compile(
-          "(?:The exception was a (?:java\\.lang\\.RuntimeException\\s*: )?"
-              + "java\\.io\\.(?:IO|FileNotFound)Exception"
-              + "|\\(StatePool(?:Reader|Writer)\\.run\\)"
-              + "|error (?:reading|writing) the queue of unexplored states)\\s*:\\s*(.+)");
+  private static final String WIDE_GUARD_HINT =
+      "In an action, TLC also recurses for each element of a \\A, unless you write that guard as"
+          + " (\\A ...) = TRUE";
 
   /** The message for a stack overflow. */
   public static final String STACK_OVERFLOW_MESSAGE =
       "a definition recurses without end, or too deeply for Java's stack: enlarge the stack with"
-          + " the option -Xss, as in LOCKSTEP_JAVA_OPTS=-Xss64m. In an action, TLC also recurses"
-          + " for each element of a \\A, unless you write that guard as (\\A ...) = TRUE";
+          + " the option -Xss, as in LOCKSTEP_JAVA_OPTS=-Xss64m. " + WIDE_GUARD_HINT;
+
+  /** The message for a stack overflow on TLC's command line. */
+  static final String TLC_STACK_OVERFLOW_MESSAGE =
+      "This was a Java StackOverflowError. A definition recurses without end, or needs a larger"
+          + " stack, as with Java's option -Xss64m. " + WIDE_GUARD_HINT + ".";
 
   /** The warning for a counterexample of which only the last state is known. */
   public static final String PARTIAL_RUN_WARNING =
@@ -124,7 +101,9 @@ public final class EvaluationFailure {
       @Nullable Throwable cause) {
     String output = String.join("\n", errors);
     List<Place> places = new ArrayList<>(places(diagnosis, output));
-    if (places.isEmpty() || !output.contains(NOT_BOOLEAN)) {
+    // For a formula that is not Boolean, the message has the right position. The call stack has
+// others, because TLC evaluates invariants while it generates the initial states.
+if (places.isEmpty() || errors.stream().noneMatch(TlcErrors::isNotBoolean)) {
       places.addAll(callStack);
     }
     Place place = places.isEmpty() ? new Place(diagnosis.fileOf(module), 0, 0) : places.getLast();
@@ -136,35 +115,14 @@ public final class EvaluationFailure {
         cause);
   }
 
-  /** Returns the message of the failed {@code Assert}, or empty if the error is of another kind. */
-  public static Optional<String> assertionMessage(List<String> errors) {
-    Matcher output = ASSERT.matcher(message(errors));
-    return output.find() ? Optional.of(output.group(1)) : Optional.empty();
-  }
 
-  /** Returns whether the error is that memory ran out, which is not an error in the spec. */
-  public static boolean isOutOfMemory(List<String> errors) {
-    return assertionMessage(errors).isEmpty() && errors.stream().anyMatch(MEMORY.asPredicate());
-  }
 
-  /**
-   * Returns the reason for an inconclusive verdict if TLC cannot use its own files, for example
-   * because the disk is full.
-   */
-  public static Optional<Diagnostic> fileFailure(List<String> errors) {
-    return errors.stream()
-        .filter(error -> assertionMessage(List.of(error)).isEmpty())
-        .flatMap(error -> FILES.matcher(error).results())
-        .findFirst()
-        .map(found -> CheckCode.fileFailure(found.group(1)));
-  }
 
   /**
    * Returns the source positions in a message of TLC, which lists the outermost expression first.
    */
   public static List<Place> places(Diagnostics diagnosis, String output) {
-    return PLACE
-        .matcher(output)
+    return PLACE.matcher(MessageText.maskStrings(output))
         .results()
         .filter(place -> !StandardModules.isDefinedInStandardModule(place.group(3)))
         .map(
@@ -192,7 +150,7 @@ public final class EvaluationFailure {
         run,
         failure ->
             Optional.ofNullable(
-                    failure instanceof StackOverflowError ? OVERFLOW : failure.getMessage())
+                    failure instanceof StackOverflowError ? failure.toString() : failure.getMessage())
                 .ifPresent(reason));
   }
 
@@ -323,18 +281,22 @@ public final class EvaluationFailure {
    * positions.
    */
   public static String toSingleLine(String error) {
-    if (error.contains(OVERFLOW)) {
+    if (TlcErrors.isStackOverflow(error)) {
       return STACK_OVERFLOW_MESSAGE;
     }
-    String reason = BOILERPLATE.matcher(error).replaceAll("");
+    String reason = error;
+for (Pattern noise : List.of(BOILERPLATE, FINGERPRINT, STACK, PLACE, ERROR_LABEL)) {
+reason = MessageText.removeOutsideStrings(noise, reason);
+}
+reason = MessageText.collapseWhitespace(reason);
     reason = FINGERPRINT.matcher(reason).replaceAll("");
     reason = STACK.matcher(reason).replaceAll("");
     reason = PLACE.matcher(reason).replaceAll("");
     reason = reason.replace("Error:", "").strip().replaceAll("\\s+", " ");
     reason = Diagnostics.withoutJavaNames(EXCEPTION_CLASS.matcher(reason).replaceFirst(""));
-    Matcher state = IN_STATE.matcher(reason);
+    Matcher state = IN_STATE.matcher(MessageText.maskStrings(reason));
     return state.matches()
-        ? "%s (in the %s state %s)".formatted(state.group(1), state.group(2), state.group(3))
+        ? "%s (in the %s state %s)".formatted(reason.substring(0, state.end(1)), state.group(2), reason.substring(state.start(3)))
         : reason;
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
@@ -71,7 +72,7 @@ public final class PostconditionCheck {
     } catch (RuntimeException | StackOverflowError e) {
       String error = String.valueOf(e.getMessage());
       announce(definition, Optional.of(error));
-      Optional<String> asserted = EvaluationFailure.assertionMessage(List.of(error));
+      Optional<String> asserted = TlcErrors.assertionMessage(List.of(error));
       if (asserted.isPresent()) {
         return asserted;
       }

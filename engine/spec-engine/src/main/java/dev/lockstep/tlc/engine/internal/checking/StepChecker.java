@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
@@ -398,7 +399,7 @@ public final class StepChecker {
           known, trace(run, action), List.of(), spec.diagnostics().warnings(), printed);
     }
     List<String> errors = List.of(tlcMessage(cause));
-    if (EvaluationFailure.isOutOfMemory(errors)) {
+    if (TlcErrors.isOutOfMemory(errors)) {
       return noViolation(counts).inconclusive(CheckCode.MEMORY_RAN_OUT);
     }
     new TlcDescriptions(spec).error(errors, run, "", cause);
@@ -406,7 +407,7 @@ public final class StepChecker {
         EvaluationFailure.places(diagnosis, EvaluationFailure.callStack(tool, run, again -> {}));
     SpecException failure =
         EvaluationFailure.of(diagnosis, spec.module(), errors, evaluating, cause);
-    Optional<String> asserted = EvaluationFailure.assertionMessage(errors);
+    Optional<String> asserted = TlcErrors.assertionMessage(errors);
     if (asserted.isEmpty()) {
       throw new CheckException(
           failure, trace(run, action), evaluating, spec.diagnostics().warnings(), printed);

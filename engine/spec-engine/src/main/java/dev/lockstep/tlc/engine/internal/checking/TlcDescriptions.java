@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -60,7 +61,7 @@ public final class TlcDescriptions {
   /** The latest binding of each name. Most steps leave most variables unchanged. */
   private final Map<String, Binding> latestBindings = new ConcurrentHashMap<>();
 
-  /** Creates a describer for the check that this thread works for. */
+  /** Creates a describer for the check of this copy of TLC. */
   public TlcDescriptions(LoadedSpec spec) {
     this.spec = spec;
     this.tool = spec.tool();
@@ -297,19 +298,17 @@ public final class TlcDescriptions {
         !failures.isEmpty()
             && !tool.livenessIsTrue()
             && EvaluationFailure.isSafetyEvaluable(tool, run);
-    int code =
-        switch (failure) {
+    int causeCode = switch (failure) {
           case EvalException inOperator -> inOperator.getErrorCode();
           case StackOverflowError overflow -> EC.SYSTEM_STACK_OVERFLOW;
           case null, default -> EC.GENERAL;
         };
-    request
-        .listener()
-        .failed(
-            new ErrorDescription(
-                code,
-                failure instanceof EvalException || isInTemporalProperty,
-                messages,
-                positions.isEmpty() ? again : positions));
+    // TLC repeats an error with its context, and that message contains the others.
+Optional<String> main = messages.stream().filter(text -> TlcErrors.headlineCode(text).isPresent()).findFirst().or(() -> messages.stream().findFirst());
+int code = TlcErrors.headlineCode(main.orElse("")).orElse(causeCode);
+request.listener().failed(new ErrorDescription(code,
+code == EC.SYSTEM_STACK_OVERFLOW ? Optional.of(EvaluationFailure.TLC_STACK_OVERFLOW_MESSAGE) : main,
+failure instanceof EvalException || isInTemporalProperty ? OptionalInt.of(causeCode) : OptionalInt.empty(),
+positions.isEmpty() ? again : positions, main.filter(TlcErrors::isSetOverflow).isPresent()));
   }
 }

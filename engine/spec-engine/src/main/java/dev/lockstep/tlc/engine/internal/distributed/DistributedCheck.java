@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.distributed;
 
+import dev.lockstep.tlc.engine.internal.TlcErrors;
+import java.util.stream.Stream;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
@@ -119,7 +121,7 @@ public abstract class DistributedCheck implements LoadedCheck {
           if (code == EC.GENERAL && tlcFailure == null) {
             String output = Arrays.toString(objects);
             tlcFailure =
-                output.contains("OutOfMemoryError")
+                TlcErrors.isOutOfMemory(Stream.of(objects).map(String::valueOf).toList())
                     ? CheckCode.MEMORY_RAN_OUT
                     : CheckCode.CHECKER_FAILURE.with(
                         "TLC cannot go on: " + EvaluationFailure.toSingleLine(output));
@@ -321,7 +323,7 @@ public abstract class DistributedCheck implements LoadedCheck {
     finding = checkStepsFrom(suspect.state());
     if (finding.isEmpty()) {
       return inconclusive(
-          EvaluationFailure.isOutOfMemory(List.of(suspect.message()))
+          TlcErrors.isOutOfMemory(List.of(suspect.message()))
               ? CheckCode.OUT_OF_MEMORY.with(CheckCode.MEMORY_RAN_OUT.text() + " in a worker")
               : CheckCode.CHECKER_FAILURE.with(
                   "a worker reported a failure that the server cannot reproduce: "

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.evaluator.internal.search.ModelSearch;
 import dev.lockstep.evaluator.internal.search.SearchCheckpoints;
 import dev.lockstep.evaluator.internal.search.SearchModel;
@@ -14,7 +15,6 @@ import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
-import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
@@ -363,7 +363,7 @@ final class CompiledCheck implements LoadedCheck {
             .findFailure(found.run().getLast(), run.getLast().state, run.size())
             .orElseThrow(found::cause);
     List<String> errors = List.of(failure.message());
-    if (EvaluationFailure.isOutOfMemory(errors)) {
+    if (TlcErrors.isOutOfMemory(errors)) {
       throw found.cause();
     }
     if (failure.successor() != null) {

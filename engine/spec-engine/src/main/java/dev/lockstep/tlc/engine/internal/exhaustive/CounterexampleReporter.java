@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.CheckException.Place;
@@ -104,7 +105,7 @@ final class CounterexampleReporter {
   Conclusion assertionViolationOrThrow(
       List<String> errors, SpecException failure, List<TLCStateInfo> run, Progress counts)
       throws SpecException {
-    Optional<String> asserted = EvaluationFailure.assertionMessage(errors);
+    Optional<String> asserted = TlcErrors.assertionMessage(errors);
     if (asserted.isPresent() && failure instanceof CheckException known) {
       Violation violation = ViolatedProperties.assertion(asserted.get(), known);
       return review

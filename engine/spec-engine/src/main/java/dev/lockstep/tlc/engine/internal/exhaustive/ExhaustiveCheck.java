@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Kind;
@@ -367,7 +368,7 @@ public abstract class ExhaustiveCheck implements LoadedCheck {
   }
 
   private Optional<Violation> assertion() {
-    return EvaluationFailure.assertionMessage(errors())
+    return TlcErrors.assertionMessage(errors())
         .map(message -> new Violation(Kind.ASSERTION, "Assert", message));
   }
 
@@ -435,7 +436,7 @@ public abstract class ExhaustiveCheck implements LoadedCheck {
     if (cancelled) {
       // A thread of TLC's queue cancels the check if it cannot use its file.
       return resultWithoutViolation()
-          .inconclusive(EvaluationFailure.fileFailure(errors()).orElse(CheckCode.ENDED_EARLY));
+          .inconclusive(TlcErrors.fileFailure(errors()).orElse(CheckCode.ENDED_EARLY));
     }
     if (code != EC.NO_ERROR || !recorder.succeeded()) {
       return failed(errors(), null);
@@ -505,10 +506,10 @@ public abstract class ExhaustiveCheck implements LoadedCheck {
    * is thrown, except that a lack of memory or disk space is inconclusive.
    */
   private Conclusion failed(List<String> errors, @Nullable Throwable cause) throws SpecException {
-    if (EvaluationFailure.isOutOfMemory(errors)) {
+    if (TlcErrors.isOutOfMemory(errors)) {
       return resultWithoutViolation().inconclusive(CheckCode.MEMORY_RAN_OUT);
     }
-    Optional<Diagnostic> fileFailure = EvaluationFailure.fileFailure(errors);
+    Optional<Diagnostic> fileFailure = TlcErrors.fileFailure(errors);
     if (fileFailure.isPresent()) {
       return resultWithoutViolation().inconclusive(fileFailure.get());
     }

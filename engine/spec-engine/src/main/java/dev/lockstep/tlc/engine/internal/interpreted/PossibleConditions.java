@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
@@ -67,14 +68,10 @@ final class PossibleConditions {
         || definition.getArity() > 0
         || definition.getBody() == null
         || definition.getLevel() > LevelConstants.ActionLevel) {
-      throw new SpecException(
-          source.configName(),
-          name.beginLine,
-          name.beginColumn,
+      throw Diagnostics.undefinedName(source, name,
           "%s names %s after _POSSIBLE, but module %s has no such state predicate or action"
                   .formatted(source.configName(), name.image, source.module())
-              + " without parameters",
-          null);
+              + " without parameters");
     }
     return definition;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.CheckSession;
@@ -53,13 +54,9 @@ final class Postconditions {
       for (Token name : new ConfigTokens(source.config()).postconditions()) {
         OpDefNode definition = find(tool.getSpecProcessor().getRootModule(), name.image);
         if (definition == null) {
-          throw new SpecException(
-              source.configName(),
-              name.beginLine,
-              name.beginColumn,
+          throw Diagnostics.undefinedName(source, name,
               "%s names %s as a postcondition, but module %s has no such definition without parameters"
-                  .formatted(source.configName(), name.image, source.module()),
-              null);
+                  .formatted(source.configName(), name.image, source.module()));
         }
         definitions.add(definition);
       }

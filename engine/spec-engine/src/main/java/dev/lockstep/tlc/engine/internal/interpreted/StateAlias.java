@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -57,13 +58,9 @@ public final class StateAlias {
     Token name = named.get();
     OpDefNode definition = spec.tool().getSpecProcessor().getRootModule().getOpDef(name.image);
     if (definition == null || definition.getArity() > 0) {
-      throw new SpecException(
-          source.configName(),
-          name.beginLine,
-          name.beginColumn,
+      throw Diagnostics.undefinedName(source, name,
           "%s names %s as an alias, but module %s has no such definition without parameters"
-              .formatted(source.configName(), name.image, source.module()),
-          null);
+              .formatted(source.configName(), name.image, source.module()));
     }
     return Optional.of(new StateAlias(spec, definition));
   }

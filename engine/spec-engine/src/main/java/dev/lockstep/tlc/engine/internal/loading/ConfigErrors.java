@@ -96,6 +96,11 @@ final class ConfigErrors {
     return warnings;
   }
 
+  /** Returns whether the configuration has a state or action constraint. */
+  boolean hasConstraints() {
+    return text.findKeyword(Set.of("CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS")).isPresent();
+  }
+
   SpecException errorAt(int line, int column, String message, @Nullable Throwable cause) {
     return new SpecException(source.configName(), line, column, message, cause);
   }

@@ -1,5 +1,7 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
+import dev.lockstep.tlc.internal.MessageText;
+import tla2sany.parser.Token;
 import static dev.lockstep.tlc.internal.MessageText.collapseWhitespace;
 
 import dev.lockstep.common.internal.result.Diagnostic;
@@ -104,7 +106,7 @@ public final class Diagnostics {
   public void warn(Diagnostic warning) {
     // The constraints that implement _POSSIBLE exclude no state, so they need no warning.
     boolean applies =
-        !warning.is(CheckCode.LIVENESS_WITH_CONSTRAINTS) || source.config().contains("CONSTRAINT");
+        !warning.is(CheckCode.LIVENESS_WITH_CONSTRAINTS) || config.hasConstraints();
     if (applies && warnings.add(warning)) {
       CheckSession.request().listener().warned(warning);
     }
@@ -163,6 +165,17 @@ public final class Diagnostics {
                 + " not used"));
   }
 
+  /** Returns the error for a name in a section of the configuration that Lockstep reads itself. */
+  public static SpecException undefinedName(SpecSource source, Token name, String message) {
+    announce(EC.TLC_CONFIG_SPECIFIED_NOT_DEFINED);
+    return new SpecException(source.configName(), name.beginLine, name.beginColumn, message, null);
+  }
+
+  /** Tells the listener the code that TLC has for an error that Lockstep is about to throw. */
+  private static void announce(int code) {
+    CheckSession.request().listener().failed(new ErrorDescription(code, Optional.empty()));
+  }
+
   // ---- Loading
 
   /**
@@ -195,7 +208,8 @@ public final class Diagnostics {
         resolver.translated().entrySet()) {
       Optional<String> errors = algorithm.getValue().errors();
       if (errors.isPresent()) {
-        return ofAlgorithm(algorithm.getKey(), algorithm.getValue(), errors.get(), failure);
+        announce(EC.TLC_PARSING_FAILED);
+return ofAlgorithm(algorithm.getKey(), algorithm.getValue(), errors.get(), failure);
       }
     }
     return ofTlcFailure(failure);
@@ -243,7 +257,7 @@ public final class Diagnostics {
           .listener()
           .failed(
               new ErrorDescription(
-                  exception.errorCode, false, List.of(String.valueOf(exception.getMessage())), ""));
+                  exception.errorCode, Optional.of(String.valueOf(exception.getMessage()))));
       Optional<SpecException> known = config.ofTlc(exception);
       if (known.isPresent()) {
         return known.get();
@@ -454,10 +468,8 @@ public final class Diagnostics {
   public void checkNext(FastTool tool) throws SpecException {
     if (tool.getNextStateSpec() == null
         && tool.getSpecProcessor().getRootModule().getVariableDecls().length > 0) {
-      throw config.errorAt(
-          0,
-          0,
-          "%s names no next-state relation: add NEXT, or a SPECIFICATION with [][…]_vars"
+      announce(EC.TLC_STATES_AND_NO_NEXT_ACTION);
+throw config.errorAt(0, 0, "%s names no next-state relation: add NEXT, or a SPECIFICATION with [][…]_vars"
               .formatted(source.configName()),
           null);
     }
@@ -531,7 +543,7 @@ public final class Diagnostics {
 
   private SpecException withPosition(String subject, Throwable failure) {
     String output = failure.getMessage() == null ? failure.toString() : failure.getMessage();
-    Matcher position = SPAN.matcher(output);
+    Matcher position = SPAN.matcher(MessageText.maskStrings(output));
     String file = fileOf(source.module());
     int line = 0;
     int column = 0;
@@ -540,8 +552,9 @@ public final class Diagnostics {
       file = module == null ? file : resolver.fileOf(module);
       line = Integer.parseInt(position.group(1));
       column = Integer.parseInt(position.group(2));
-    }
-    String reason = withoutJavaNames(collapseWhitespace(SPAN.matcher(output).replaceFirst("")));
+    output = output.substring(0, position.start()) + output.substring(position.end());
+}
+String reason = withoutJavaNames(collapseWhitespace(output));
     return new SpecException(file, line, column, subject + ": " + reason, failure);
   }
 
