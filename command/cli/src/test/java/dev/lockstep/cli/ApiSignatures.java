@@ -134,7 +134,8 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
         (name, after) -> {
           SortedSet<String> facts = new TreeSet<>(after);
           facts.removeAll(types.getOrDefault(name, new TreeSet<>()));
-          if (!facts.isEmpty() && !isBridge(name)) { added.put(name, facts);
+          if (!facts.isEmpty() && !isBridge(name)) {
+            added.put(name, facts);
           }
         });
     return new ApiSignatures(added);
@@ -145,7 +146,9 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
    * methods from an internal class. No program can use the methods that this class gains.
    */
   private boolean isBridge(String name) {
-    return name.startsWith("tlc.engine.") && types.getOrDefault(name, new TreeSet<>()).stream().anyMatch(fact -> INTERNAL_SUPERTYPE.matcher(fact).lookingAt());
+    return name.startsWith("tlc.engine.")
+        && types.getOrDefault(name, new TreeSet<>()).stream()
+            .anyMatch(fact -> INTERNAL_SUPERTYPE.matcher(fact).lookingAt());
   }
 
   /** Returns the facts that name a type of an internal package. */

@@ -69,6 +69,7 @@ class ArchitectureTest {
           "catalog",
           "mutation",
           "diagram",
+          "check",
           "trace",
           "formats",
           "observation",

@@ -7,7 +7,7 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
-import dev.lockstep.site.internal.code.SpecModule;
+import dev.lockstep.catalog.internal.SpecModule;
 import dev.lockstep.site.internal.project.PageFile;
 import dev.lockstep.site.internal.project.PageFileException;
 import dev.lockstep.tlc.ExtendedModules;

@@ -2,9 +2,9 @@ package dev.lockstep.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.catalog.internal.SpecModule;
 import dev.lockstep.site.internal.article.Article;
 import dev.lockstep.site.internal.article.MarkdownRenderer;
-import dev.lockstep.site.internal.code.SpecModule;
 import dev.lockstep.site.internal.html.Highlighter;
 import dev.lockstep.site.internal.html.SourcePage;
 import dev.lockstep.site.internal.project.RelativeLinks;

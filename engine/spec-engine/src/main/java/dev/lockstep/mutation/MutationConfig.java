@@ -34,8 +34,8 @@ record MutationConfig(SpecSource source, Configuration configuration) {
   SpecSource checkingOnly(String property) {
     boolean invariant = configuration.names(Configuration.INVARIANT).contains(property);
     boolean temporal = configuration.names(Configuration.PROPERTY).contains(property);
-// The user may have given the same name to a definition.
-boolean deadlock = property.equals(DEADLOCK) && configuration.checksDeadlock();
+    // The user may have given the same name to a definition.
+    boolean deadlock = property.equals(DEADLOCK) && configuration.checksDeadlock();
     return with(
         configuration.checking(
             invariant ? List.of(property) : List.of(),

@@ -1,7 +1,8 @@
 package dev.lockstep.tlc.internal;
 
-import java.util.regex.Pattern;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Static helpers that fit values and TLC's output into a message of one line. */
 public final class MessageText {
   private MessageText() {}
@@ -22,7 +23,9 @@ public final class MessageText {
    * text finds TLC's own words, but not those of a string in the user's spec.
    */
   public static String maskStrings(String text) {
-    return Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"").matcher(text).replaceAll(string -> "\"".repeat(string.group().length()));
+    return Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"")
+        .matcher(text)
+        .replaceAll(string -> "\"".repeat(string.group().length()));
   }
 
   /** Removes the matches of a pattern that are not inside a quoted string. */

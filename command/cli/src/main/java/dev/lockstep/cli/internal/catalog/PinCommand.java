@@ -23,8 +23,8 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.prove.ProveCommand;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.TextTable;
@@ -35,6 +35,7 @@ import dev.lockstep.site.internal.drawing.Drawings;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.trace.WholeFile;
 import dev.lockstep.verification.Answer;
@@ -233,9 +234,11 @@ public final class PinCommand implements Callable<Integer> {
     if (!protocols.isEmpty() && !onlyDrawings) {
       pinTableOfProofs(folder(catalog, protocols.getFirst()));
     }
-    AssessedVerdict assessment =
-        rule.assess(
-            Verdict.worstOf(verdicts), found.stream().flatMap(ProtocolResult::warnings).toList());
+    Assessment assessment =
+        CatalogWarning.assess(
+                Verdict.worstOf(verdicts),
+                found.stream().flatMap(ProtocolResult::warnings).toList())
+            .strict(rule.isStrict());
     if (output.isJson()) {
       output.print(document(assessment, found));
     } else if (assessment.reason().isPresent()) {
@@ -246,7 +249,7 @@ public final class PinCommand implements Callable<Integer> {
               ? "every drawing is up to date"
               : "every model already has its state counts; --all checks them again");
     }
-    return assessment.verdict().exitCode();
+    return Verdicts.of(assessment.outcome()).exitCode();
   }
 
   private void draw(Catalog catalog, String name) throws Exception {
@@ -313,7 +316,10 @@ public final class PinCommand implements Callable<Integer> {
     try (SpecFiles files = catalog.extract(protocol)) {
       Options limits = Options.deterministic().withStop(interruption::isStopRequested);
       CheckRequest request = CheckRequest.builder().engine(engine).options(limits).build();
-      checks = new CheckRunner(request, jobs, output).check(files, wanted, check -> check);
+      checks =
+          new CheckRunner(request, jobs, output)
+              .check(files, wanted, (model, result) -> {})
+              .comparisons();
       showChecks(protocol, checks);
       counts = counts(checks);
       if (!counts.isEmpty() && !dryRun) {
@@ -531,7 +537,7 @@ public final class PinCommand implements Callable<Integer> {
         : String.join("; ", check.differences());
   }
 
-  private ObjectNode document(AssessedVerdict assessment, List<ProtocolResult> found) {
+  private ObjectNode document(Assessment assessment, List<ProtocolResult> found) {
     ObjectNode document = assessment.addTo(output.document()).put("dryRun", dryRun);
     ArrayNode list = document.putArray("models");
     for (ProtocolResult result : found) {

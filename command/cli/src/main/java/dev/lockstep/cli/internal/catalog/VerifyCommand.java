@@ -13,8 +13,8 @@ import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.TextTable;
@@ -164,7 +164,8 @@ public final class VerifyCommand implements Callable<Integer> {
                   "`lockstep list` will not show these results, because they cannot be saved: ")
               + e.getMessage());
     }
-    AssessedVerdict assessment = rule.assess(worst(answers), warnings(answers));
+    Assessment assessment =
+        CatalogWarning.assess(worst(answers), warnings(answers)).strict(rule.isStrict());
     if (output.isJson()) {
       ObjectNode document = document(assessment, answers, elapsed);
       ObjectNode proofs = document.putObject("proofs");
@@ -177,7 +178,7 @@ public final class VerifyCommand implements Callable<Integer> {
     } else {
       show(catalog, assessment, protocols, answers, usage, elapsed);
     }
-    return assessment.verdict().exitCode();
+    return Verdicts.of(assessment.outcome()).exitCode();
   }
 
   private static List<String> warnings(List<Answer> answers) {
@@ -203,7 +204,7 @@ public final class VerifyCommand implements Callable<Integer> {
 
   private void show(
       Catalog catalog,
-      AssessedVerdict assessment,
+      Assessment assessment,
       List<Protocol> protocols,
       List<Answer> answers,
       UsageNotes usage,
@@ -241,12 +242,12 @@ public final class VerifyCommand implements Callable<Integer> {
     output.line(
         "%s in %s%s"
             .formatted(
-                Verdicts.text(style, assessment.verdict()),
+                Verdicts.text(style, Verdicts.of(assessment.outcome())),
                 TextFormats.duration(elapsed),
-                assessment.reason().map(reason -> ": " + reason).orElse("")));
+                assessment.reason().map(reason -> ": " + reason.text()).orElse("")));
   }
 
-  private ObjectNode document(AssessedVerdict assessment, List<Answer> answers, Duration elapsed) {
+  private ObjectNode document(Assessment assessment, List<Answer> answers, Duration elapsed) {
     ObjectNode document =
         assessment
             .addTo(output.document())

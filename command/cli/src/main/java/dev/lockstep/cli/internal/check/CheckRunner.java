@@ -1,15 +1,15 @@
 package dev.lockstep.cli.internal.check;
 
 import dev.lockstep.catalog.Model;
-import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.check.internal.CheckResult;
+import dev.lockstep.check.internal.CheckSubject;
+import dev.lockstep.check.internal.ModelChecks;
+import dev.lockstep.check.internal.ProtocolCheckResult;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.internal.check.PinnedSearch;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,12 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.UnaryOperator;
+import java.util.function.BiConsumer;
 
 /**
  * Checks several models of a protocol concurrently, for the verbs {@code check} and {@code pin}.
@@ -35,9 +34,6 @@ public final class CheckRunner {
   private final CheckRequest request;
   private final int jobs;
   private final CommandOutput output;
-
-  /** The engine's result for each model, by model name. */
-  private final Map<String, EngineResult> engineResults = new ConcurrentHashMap<>();
 
   /**
    * Creates a runner that checks up to {@code jobs} models at a time.
@@ -53,11 +49,10 @@ public final class CheckRunner {
   /**
    * Checks {@code models}, and returns their results in the same order.
    *
-   * @param finisher turns a result into the final one. It is called by several threads, as soon as
-   *     each model has been checked.
+   * @param listener receives each result as soon as it is known, from several threads
    */
-  public List<PinnedCheck> check(
-      SpecFiles files, List<Model> models, UnaryOperator<PinnedCheck> finisher)
+  public ProtocolCheckResult check(
+      SpecFiles files, List<Model> models, BiConsumer<Model, CheckResult> listener)
       throws SpecException, InterruptedException {
     int threads = Math.clamp(jobs, 1, models.size() + 1);
     output.phases().end();
@@ -66,16 +61,17 @@ public final class CheckRunner {
             .options()
             .withWorkers(1)
             .withFingerprintBytes(Options.deterministic().fingerprintBytes() / threads);
-    Map<Model, Future<PinnedCheck>> futures = new HashMap<>();
-    List<PinnedCheck> checks = new ArrayList<>();
+    Map<Model, Future<CheckResult>> futures = new HashMap<>();
+    List<CheckResult> checks = new ArrayList<>();
     ExecutorService pool = Executors.newFixedThreadPool(threads);
     try (ProgressLine line = output.progress()) {
       CheckProgress progress = new CheckProgress(line, files.protocol().name(), models);
       for (Model next : largestFirst(models)) {
         Options reporting = options.withProgress(state -> progress.update(next, state));
-        Callable<PinnedCheck> check =
+        Callable<CheckResult> check =
             () -> {
-              PinnedCheck checked = finisher.apply(checkModel(files, next, reporting));
+              CheckResult checked = checkModel(files, next, reporting);
+              listener.accept(next, checked);
               progress.markDone(next);
               return checked;
             };
@@ -84,7 +80,7 @@ public final class CheckRunner {
       for (Model next : models) {
         checks.add(Objects.requireNonNull(futures.get(next)).get());
       }
-      return checks;
+      return new ProtocolCheckResult(files.protocol(), checks);
     } catch (ExecutionException e) {
       switch (e.getCause()) {
         case SpecException exception -> throw exception;
@@ -98,19 +94,12 @@ public final class CheckRunner {
     }
   }
 
-  /** Returns the engine's own result for a model that this runner has checked. */
-  EngineResult engineResult(PinnedCheck check) {
-    return Objects.requireNonNull(engineResults.get(check.model().name()));
-  }
-
   /** Checks one model, and adds the model's name to the message of an error. */
-  private PinnedCheck checkModel(SpecFiles files, Model model, Options options)
+  private CheckResult checkModel(SpecFiles files, Model model, Options options)
       throws SpecException, InterruptedException {
     try {
-      EngineResult found =
-          search(files.withInvariants(model), model, request.toBuilder().options(options).build());
-      engineResults.put(model.name(), found);
-      return PinnedCheck.of(model, found.result(), /* deterministic= */ true);
+      return ModelChecks.run(
+          CheckSubject.of(files, model), request.toBuilder().options(options).build());
     } catch (SpecException e) {
       throw new SpecException(
           e.file(), e.line(), e.column(), "model " + model.name() + ": " + e.getMessage(), e);
@@ -121,18 +110,5 @@ public final class CheckRunner {
     return models.stream()
         .sorted(Comparator.comparingLong((Model m) -> m.total().orElse(0)).reversed())
         .toList();
-  }
-
-  static EngineResult search(SpecSource source, Model model, CheckRequest request)
-      throws SpecException, InterruptedException {
-    return PinnedSearch.run(
-            source,
-            request,
-            model.verdict(),
-            result ->
-                PinnedCheck.of(model, result, request.options().workers() == 1)
-                    .differences()
-                    .isEmpty())
-        .found();
   }
 }

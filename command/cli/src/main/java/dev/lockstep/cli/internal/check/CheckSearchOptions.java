@@ -4,6 +4,7 @@ import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 import static dev.lockstep.cli.internal.option.OptionChecks.requireAtLeast;
 import static dev.lockstep.cli.internal.option.OptionChecks.requireJobCount;
 
+import dev.lockstep.check.internal.SearchDefaults;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
@@ -31,10 +32,6 @@ import picocli.CommandLine.Option;
  */
 final class CheckSearchOptions {
 
-  private static final int DEFAULT_DEPTH = 200;
-  private static final int DEFAULT_UNIFORM_DEPTH = 100;
-  private static final int DEFAULT_CHECKPOINT_SECONDS = 600;
-  private static final long DEFAULT_BEHAVIOURS = 10_000;
   private static final Pattern WEIGHT = Pattern.compile("(.+)=(-?\\d*\\.?\\d+(?:[eE]-?\\d+)?)");
 
   /** The upper bound of random seeds, which keeps them easy to type. */
@@ -154,14 +151,6 @@ final class CheckSearchOptions {
         .toList();
   }
 
-  /**
-   * Returns whether a search with one worker has reproducible counts, even if it ends at a
-   * counterexample.
-   */
-  boolean isReproducible() {
-    return recover.isEmpty() && !distributed;
-  }
-
   private static Optional<String> nameIfGiven(boolean given, String option) {
     return given ? Optional.of(option) : Optional.empty();
   }
@@ -176,7 +165,7 @@ final class CheckSearchOptions {
     rejectIf(
         checkpointSeconds.isPresent() && checkpoint.isEmpty() && recover.isEmpty(),
         "--checkpoint-seconds requires --checkpoint");
-    requireAtLeast("--checkpoint-seconds", checkpointSeconds.orElse(DEFAULT_CHECKPOINT_SECONDS), 1);
+    requireAtLeast("--checkpoint-seconds", checkpointSeconds.orElse(1), 1);
     rejectIf(distributed && coverage, "--distributed and --coverage exclude each other");
     rejectIf(secret.file.isPresent() && !distributed, "--secret-file requires --distributed");
     rejectIf(listen.isPresent() && !distributed, "--listen requires --distributed");
@@ -192,8 +181,8 @@ final class CheckSearchOptions {
       throw InputException.of("--walk must be swarm or uniform, not " + walk.orElseThrow());
     }
     rejectIf(isUniform() && !weights.isEmpty(), "--walk uniform and --weight exclude each other");
-    requireAtLeast("--depth", depth.orElse(DEFAULT_DEPTH), 2);
-    requireAtLeast("--behaviours", behaviours.orElse(DEFAULT_BEHAVIOURS), 1);
+    requireAtLeast("--depth", depth.orElse(2), 2);
+    requireAtLeast("--behaviours", behaviours.orElse(1L), 1);
   }
 
   private boolean isUniform() {
@@ -240,7 +229,10 @@ final class CheckSearchOptions {
           fingerprintSets.orElse(0));
     }
     if (!simulate) {
-      Duration interval = Duration.ofSeconds(checkpointSeconds.orElse(DEFAULT_CHECKPOINT_SECONDS));
+      Duration interval =
+          checkpointSeconds.isPresent()
+              ? Duration.ofSeconds(checkpointSeconds.get())
+              : SearchDefaults.CHECKPOINT_INTERVAL;
       return new Search.Exhaustive(
           coverage,
           recover
@@ -256,10 +248,8 @@ final class CheckSearchOptions {
       output.progressNote("simulating with --seed " + used);
     }
     OptionalLong number =
-        hasBudget && behaviours.isEmpty()
-            ? OptionalLong.empty()
-            : OptionalLong.of(behaviours.orElse(DEFAULT_BEHAVIOURS));
-    int states = depth.orElse(isUniform() ? DEFAULT_UNIFORM_DEPTH : DEFAULT_DEPTH);
+        behaviours.map(OptionalLong::of).orElse(SearchDefaults.behaviours(hasBudget));
+    int states = depth.orElse(SearchDefaults.depth(isUniform()));
     return withWalk(new Search.Simulation(used, states, number, coverage));
   }
 

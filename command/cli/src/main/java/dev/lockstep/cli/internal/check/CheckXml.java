@@ -1,6 +1,6 @@
 package dev.lockstep.cli.internal.check;
 
-import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.check.internal.CheckResult;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.JUnitXml;
@@ -36,26 +36,16 @@ final class CheckXml {
     this.suite = suite;
   }
 
-  /** Adds a model whose verdict is that of the checker. */
-  void add(String model, Result result) {
-    add(model, result.verdict(), CheckText.reason(result), result);
-  }
-
-  /** Adds a model of the catalog, which fails if its result is not the expected one. */
-  void add(PinnedCheck check) {
-    String message =
-        check.verdict() == Verdict.VIOLATED
-            ? String.join("; ", check.differences())
-            : check.result().reason();
-    add(check.model().name(), check.verdict(), message, check.result());
-  }
-
-  /** Adds a model with the verdict of the verb, and the message that explains it. */
-  synchronized void add(String model, Verdict verdict, String message, Result result) {
+  /** Adds the result of a model. */
+  synchronized void add(String model, CheckResult checked) {
+    Verdict verdict = checked.verdict();
+    Result result = checked.found().result();
     Optional<Problem> problem =
         verdict == Verdict.HOLDS
             ? Optional.empty()
-            : Optional.of(new Problem(verdict, TextFormats.word(verdict), message, trace(result)));
+            : Optional.of(
+                new Problem(
+                    verdict, TextFormats.word(verdict), checked.explanation(), trace(result)));
     cases.put(
         model, new Case(suite, model, Optional.of(result.elapsed()), problem, result.warnings()));
   }

@@ -1,13 +1,11 @@
 package dev.lockstep.cli.internal.check;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.check.internal.CheckResult;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.SymmetryReport;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
@@ -24,38 +22,17 @@ final class SymmetryOption {
               + " checked without this reduction.")
   boolean isGiven;
 
-  private volatile @Nullable SymmetryReport report;
-
-  /** Makes a check use or suggest an undeclared symmetry. */
+  /** Makes a check use an undeclared symmetry, if the option is given. */
   void addTo(CheckRequest.Builder request, CommandOutput output) {
     if (isGiven) {
-      request.flags(Flag.USE_SYMMETRY);
-    }
-    request.symmetryListener(
-        found -> {
-          report = found;
-          if (isGiven) {
-            output.progressNote(text(found));
-          }
-        });
-  }
-
-  /** Adds the symmetry to the JSON document of the check, if there is anything to report. */
-  void addTo(ObjectNode document) {
-    SymmetryReport found = report;
-    if (found != null) {
-      ObjectNode node = document.putObject("symmetry").put("used", found.isUsed());
-      ArrayNode sets = node.putArray("sets");
-      found.sets().forEach(set -> set.forEach(sets.addArray()::add));
-      node.put("note", found.note());
+      request.flags(Flag.USE_SYMMETRY).symmetryListener(found -> output.progressNote(text(found)));
     }
   }
 
   /** Prints the suggestion to use the option, if the check has made one. */
-  void showSuggestion(CommandOutput output) {
-    SymmetryReport found = report;
-    if (found != null && !isGiven) {
-      output.note(text(found));
+  void showSuggestion(CheckResult result, CommandOutput output) {
+    if (result.symmetry().isPresent() && !isGiven) {
+      output.note(text(result.symmetry().get()));
     }
   }
 

@@ -12,20 +12,14 @@ import java.util.regex.Pattern;
 /** Prints the errors of a spec or a configuration, and determines TLC's exit code for them. */
 final class ErrorPrinter {
 
-  
-
   private static final Pattern ABORT =
       Pattern.compile(
           "(?s)(Fatal errors while parsing TLA\\+ spec in file"
               + " (\\S+)\\s+)\\S+AbortException\\s+\\*{3} Abort messages: \\d+(.*)");
   private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
 
-  
-
   /** The first line of TLC's message about an error that has no code. Editors look for it. */
   private static final String UNEXPECTED = "TLC threw an unexpected exception.";
-
-  
 
   private final Messages messages;
   private final TracePrinter traces;
@@ -46,11 +40,12 @@ final class ErrorPrinter {
       // Lockstep's own message may say what to do, as for a missing module.
       return messages.error(
           Code.PARSING_FAILED,
-          "Parsing or semantic analysis failed."
-              + (messages.isForTool() ? "" : "\n" + text));
+          "Parsing or semantic analysis failed." + (messages.isForTool() ? "" : "\n" + text));
     }
     events.endParsing();
-    return messages.error(error.map(ErrorDescription::code).orElse(Code.GENERAL), error.flatMap(ErrorDescription::message).orElse(text));
+    return messages.error(
+        error.map(ErrorDescription::code).orElse(Code.GENERAL),
+        error.flatMap(ErrorDescription::message).orElse(text));
   }
 
   /** Rewrites the fatal errors of the bundled parser in the form that TLC 1.8 gives them. */
@@ -72,7 +67,9 @@ final class ErrorPrinter {
 
   /** Returns whether Lockstep itself has rejected the text of a module. */
   private static boolean isInModule(SpecException failure, Optional<ErrorDescription> error) {
-    return error.isPresent() ? error.get().code() == Code.PARSING_FAILED : failure.file().endsWith(".tla") && failure.getCause() == null;
+    return error.isPresent()
+        ? error.get().code() == Code.PARSING_FAILED
+        : failure.file().endsWith(".tla") && failure.getCause() == null;
   }
 
   /** Formats an error that Lockstep has found in a module like an error of TLC's parser. */
@@ -104,11 +101,9 @@ final class ErrorPrinter {
       String fallback,
       TraceDescription trace,
       boolean hasInitialStates) {
-    ErrorDescription error =
-        described.orElse(new ErrorDescription(Code.GENERAL, Optional.empty()));
+    ErrorDescription error = described.orElse(new ErrorDescription(Code.GENERAL, Optional.empty()));
     String text = error.message().orElse(fallback);
-    int code =
-        error.code();
+    int code = error.code();
     int status = messages.error(code, wording(code, text, trace));
     if (code == Code.ASSUMPTION_FAILED || code == Code.POSTCONDITION_FAILED) {
       return status;
@@ -143,14 +138,17 @@ final class ErrorPrinter {
     if (code == Code.GENERAL && !trace.states().isEmpty() && !text.startsWith(UNEXPECTED)) {
       return UNEXPECTED + "\nThe exception was a java.lang.RuntimeException\n: " + text;
     }
-    return code == Code.INCOMPLETE_SUCCESSOR ? text.replace(" not assigned: ", " not defined: ") : text;
+    return code == Code.INCOMPLETE_SUCCESSOR
+        ? text.replace(" not assigned: ", " not defined: ")
+        : text;
   }
-
 
   /** Returns Lockstep's own message with its position. */
   static String text(SpecException failure, Optional<Search.Checkpoints> checkpoints) {
-if (checkpoints.filter(plan -> plan.directory().toString().equals(failure.file())).isPresent()) {
-// The message is about the directory, which it does not name.
+    if (checkpoints
+        .filter(plan -> plan.directory().toString().equals(failure.file()))
+        .isPresent()) {
+      // The message is about the directory, which it does not name.
       return failure.file() + ": " + failure.getMessage();
     }
     String position =

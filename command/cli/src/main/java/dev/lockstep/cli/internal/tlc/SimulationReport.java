@@ -88,10 +88,10 @@ final class SimulationReport {
       return usual;
     }
     return switch (error.get().code()) {
-case Code.INCOMPLETE_SUCCESSOR -> usual;
-case Code.INVARIANT_FAILED, Code.ACTION_PROPERTY_FAILED -> ExitStatus.SAFETY_EVALUATION;
-default -> ExitStatus.ERROR;
-};
+      case Code.INCOMPLETE_SUCCESSOR -> usual;
+      case Code.INVARIANT_FAILED, Code.ACTION_PROPERTY_FAILED -> ExitStatus.SAFETY_EVALUATION;
+      default -> ExitStatus.ERROR;
+    };
   }
 
   /** Prints the progress, and updates the graph of actions. */

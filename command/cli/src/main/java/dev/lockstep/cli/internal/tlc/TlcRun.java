@@ -59,7 +59,7 @@ final class TlcRun {
   private final ErrorPrinter errors;
   private final Statistics statistics;
   private final SimulationReport simulation;
-private final Optional<Search.Checkpoints> checkpoints;
+  private final Optional<Search.Checkpoints> checkpoints;
 
   /** The tasks that delete the checkpoint. They wait until the verdict has been printed. */
   private final List<Runnable> cleanups = new CopyOnWriteArrayList<>();
@@ -93,7 +93,7 @@ private final Optional<Search.Checkpoints> checkpoints;
             options.simulation ? Optional.of(simulation) : Optional.empty(),
             userOutput);
     this.errors = new ErrorPrinter(messages, traces);
-this.checkpoints = checkpoints();
+    this.checkpoints = checkpoints();
   }
 
   /** Checks the model, and returns the exit code. */
@@ -117,7 +117,9 @@ this.checkpoints = checkpoints();
     try {
       return simulation.conclude(report(search(extend(files.source(config), files))));
     } catch (SpecException e) {
-      return events.isLoaded() ? report(e) : errors.printLoadingError(e, ErrorPrinter.text(e, checkpoints), events);
+      return events.isLoaded()
+          ? report(e)
+          : errors.printLoadingError(e, ErrorPrinter.text(e, checkpoints), events);
     } finally {
       events.endParsing();
     }

@@ -1,18 +1,18 @@
 package dev.lockstep.cli.internal.tlc;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import dev.lockstep.tlc.Engine;
-import java.nio.file.Files;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.cli.CommandRun;
 import dev.lockstep.cli.internal.error.ExitCode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +42,7 @@ class UserWordingTest {
       ---- MODULE M ----
       EXTENDS Integers, TLC
       VARIABLE x
-      Fault == %s
+      Fault == FAULT
       Init == x = 0
       Next == x' = 1 - x
       BadInit == x = 1 /\\ Fault
@@ -76,7 +76,8 @@ class UserWordingTest {
     "auto, INIT Init NEXT BadNext, true",
     "tlc,  INIT Init NEXT Next INVARIANT Fault, true"
   })
-  void no_string_changes_an_exit_code(String engine, String config, boolean simulates) throws IOException {
+  void no_string_changes_an_exit_code(String engine, String config, boolean simulates)
+      throws IOException {
     List<Integer> ofAssertion = exitCodes(assertion("no"), config, engine, simulates);
     List<Integer> ofError = exitCodes(error("no"), config, engine, simulates);
 
@@ -90,7 +91,9 @@ class UserWordingTest {
   @ParameterizedTest
   @ValueSource(strings = {"auto", "tlc"})
   void a_name_changes_no_verdict(String engine) throws IOException {
-    write("Assert(x = 0, [OutOfMemoryError |-> 1])\nStackOverflowError == Fault", "INIT Init NEXT Next INVARIANT StackOverflowError");
+    write(
+        "Assert(x = 0, [OutOfMemoryError |-> 1])\nStackOverflowError == Fault",
+        "INIT Init NEXT Next INVARIANT StackOverflowError");
 
     assertThat(check(engine).exitCode()).isEqualTo(ExitCode.VIOLATED);
   }
@@ -111,22 +114,28 @@ class UserWordingTest {
   }
 
   /** Returns the exit codes of the verbs {@code check} and {@code tlc}. */
-  private List<Integer> exitCodes(String fault, String config, String engine, boolean simulates) throws IOException {
+  private List<Integer> exitCodes(String fault, String config, String engine, boolean simulates)
+      throws IOException {
     write(fault, config);
     // Only TLC applies a limit below the default, so such a limit selects that engine.
-String limit = engine.equals("tlc") ? "999999" : "1000000";
-    TlcMain tlc = new TlcMain(new PrintWriter(new StringWriter()), new Properties(), folder, List.of());
+    String limit = engine.equals("tlc") ? "999999" : "1000000";
+    TlcMain tlc =
+        new TlcMain(new PrintWriter(new StringWriter()), new Properties(), folder, List.of());
     return simulates
-        ? List.of(check(engine, "--simulate", "--seed=1").exitCode(), tlc.run(List.of("-simulate", "num=1", "-seed", "1", "-maxSetSize", limit, "M")))
+        ? List.of(
+            check(engine, "--simulate", "--seed=1").exitCode(),
+            tlc.run(List.of("-simulate", "num=1", "-seed", "1", "-maxSetSize", limit, "M")))
         : List.of(check(engine).exitCode(), tlc.run(List.of("-maxSetSize", limit, "M")));
   }
 
   private void write(String fault, String config) throws IOException {
-    Files.writeString(folder.resolve("M.tla"), SPEC.formatted(fault));
+    Files.writeString(folder.resolve("M.tla"), SPEC.replace("FAULT", fault));
     Files.writeString(folder.resolve("M.cfg"), config + "\n");
   }
 
   private CommandRun check(String engine, String... options) {
-    return CommandRun.of(List.of("check", "--spec=" + folder.resolve("M.tla"), "--workers=1", "--engine=" + engine), options);
+    return CommandRun.of(
+        List.of("check", "--spec=" + folder.resolve("M.tla"), "--workers=1", "--engine=" + engine),
+        options);
   }
 }

@@ -1,9 +1,10 @@
 package dev.lockstep.site.internal.code;
 
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.catalog.internal.SpecModule;
+import dev.lockstep.catalog.internal.SpecModule.Definition;
 import dev.lockstep.site.internal.code.SpecCodePairs.ModulePairs;
 import dev.lockstep.site.internal.code.SpecCodePairs.Pair;
-import dev.lockstep.site.internal.code.SpecModule.Definition;
 import dev.lockstep.site.internal.code.SpecModules.ModuleDefinition;
 import dev.lockstep.site.internal.html.Highlighter;
 import dev.lockstep.site.internal.html.Html;

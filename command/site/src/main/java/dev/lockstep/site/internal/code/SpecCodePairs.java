@@ -1,7 +1,8 @@
 package dev.lockstep.site.internal.code;
 
 import dev.lockstep.catalog.Protocol;
-import dev.lockstep.site.internal.code.SpecModule.Definition;
+import dev.lockstep.catalog.internal.SpecModule;
+import dev.lockstep.catalog.internal.SpecModule.Definition;
 import dev.lockstep.site.internal.code.SpecModules.ModuleDefinition;
 import dev.lockstep.site.internal.project.ProjectFiles;
 import java.io.IOException;

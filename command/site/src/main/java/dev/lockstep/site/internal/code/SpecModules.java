@@ -1,6 +1,7 @@
 package dev.lockstep.site.internal.code;
 
-import dev.lockstep.site.internal.code.SpecModule.Definition;
+import dev.lockstep.catalog.internal.SpecModule;
+import dev.lockstep.catalog.internal.SpecModule.Definition;
 import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.site.internal.project.RelativeLinks;
 import java.io.IOException;

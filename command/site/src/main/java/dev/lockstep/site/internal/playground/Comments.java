@@ -1,6 +1,6 @@
 package dev.lockstep.site.internal.playground;
 
-import dev.lockstep.site.internal.code.SpecModule;
+import dev.lockstep.catalog.internal.SpecModule;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;

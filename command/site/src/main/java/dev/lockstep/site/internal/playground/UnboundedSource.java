@@ -3,7 +3,7 @@ package dev.lockstep.site.internal.playground;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
-import dev.lockstep.site.internal.code.SpecModule;
+import dev.lockstep.catalog.internal.SpecModule;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.Spec;

@@ -4,6 +4,7 @@ import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.report.internal.RunsPage;
+import dev.lockstep.report.internal.check.CheckedModel;
 import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.ModelChecker.Result;

@@ -1,10 +1,10 @@
 package dev.lockstep.prover.internal.finite;
 
-import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.MessageText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -299,7 +299,8 @@ final class RunSearch {
    * so. An overflow ends only the current run, and does not affect the others.
    */
   private boolean noteOverflow(SpecException error) {
-    boolean overflow = OVERFLOW.matcher(MessageText.maskStrings(String.valueOf(error.getMessage()))).find();
+    boolean overflow =
+        OVERFLOW.matcher(MessageText.maskStrings(String.valueOf(error.getMessage()))).find();
     truncated |= overflow;
     return overflow;
   }

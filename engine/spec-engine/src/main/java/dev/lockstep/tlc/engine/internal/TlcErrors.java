@@ -1,14 +1,14 @@
 package dev.lockstep.tlc.engine.internal;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
 import dev.lockstep.common.internal.result.Diagnostic;
-import java.util.regex.Matcher;
 import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.output.EC;
 import tlc2.tool.EvalException;
@@ -28,7 +28,9 @@ public final class TlcErrors {
   /** The code of TLC 1.8 for a postcondition that cannot be evaluated. */
   private static final int POSTCONDITION_EVALUATION_ERROR = 2405;
 
-  /** Matches the text that TLC and Java put before any exception, except for a telling class name. */
+  /**
+   * Matches the text that TLC and Java put before any exception, except for a telling class name.
+   */
   private static final String EXCEPTION_WRAPPER =
       "Error: |TLC threw an unexpected exception\\.(?s:.*?)\\nThe exception was a "
           + "|(?!java\\.lang\\.(?:OutOfMemory|StackOverflow)|java\\.io\\.(?:IO|FileNotFound))"
@@ -54,7 +56,9 @@ public final class TlcErrors {
    */
   private static final Pattern FILE_FAILURE =
       Pattern.compile(
-          "(?:" + EXCEPTION_WRAPPER + ")*+(?:java\\.io\\.(?:IO|FileNotFound)Exception"
+          "(?:"
+              + EXCEPTION_WRAPPER
+              + ")*+(?:java\\.io\\.(?:IO|FileNotFound)Exception"
               + "|when \\w+ the disk \\(StatePool\\w+\\.run\\)"
               + "|TLC encountered the following error \\w+ the queue of unexplored states)"
               + "\\s*:\\s*(.+)");
@@ -108,7 +112,10 @@ public final class TlcErrors {
 
   /** Returns the code of a message that says which part of a check has failed. */
   public static OptionalInt headlineCode(String error) {
-    return Stream.of(Headline.values()).filter(known -> error.startsWith(known.beginning)).mapToInt(known -> known.code).findFirst();
+    return Stream.of(Headline.values())
+        .filter(known -> error.startsWith(known.beginning))
+        .mapToInt(known -> known.code)
+        .findFirst();
   }
 
   /** Returns the message of the latest false {@code Assert} among the errors, on one line. */
@@ -116,7 +123,8 @@ public final class TlcErrors {
     for (String error : errors.reversed()) {
       Matcher assertion = ASSERTION.matcher(innermost(error));
       if (assertion.lookingAt()) {
-        String value = assertion.group(1).lines().map(String::strip).collect(Collectors.joining(" ")).strip();
+        String value =
+            assertion.group(1).lines().map(String::strip).collect(Collectors.joining(" ")).strip();
         return Optional.of(value.replaceFirst("(?s)^\"(.*)\"$", "$1"));
       }
     }
@@ -134,7 +142,11 @@ public final class TlcErrors {
 
   /** Returns the reason if TLC cannot use its own files, for example because the disk is full. */
   public static Optional<Diagnostic> fileFailure(List<String> errors) {
-    return errors.stream().map(FILE_FAILURE::matcher).filter(Matcher::lookingAt).findFirst().map(found -> CheckCode.fileFailure(found.group(1)));
+    return errors.stream()
+        .map(FILE_FAILURE::matcher)
+        .filter(Matcher::lookingAt)
+        .findFirst()
+        .map(found -> CheckCode.fileFailure(found.group(1)));
   }
 
   /** Returns whether Java's stack has overflowed. */

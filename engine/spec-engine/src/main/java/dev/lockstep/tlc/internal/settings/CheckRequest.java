@@ -156,6 +156,16 @@ public record CheckRequest(
     return chosenEngine.isPresent() ? chosenEngine.get() : Engine.defaultEngine();
   }
 
+  /** Returns the directory of the checkpoint from which the search resumes, if it does. */
+  public Optional<Path> resumesFrom() {
+    return search instanceof Search.Exhaustive exhaustive
+        ? exhaustive
+            .checkpoints()
+            .filter(Search.Checkpoints::recover)
+            .map(Search.Checkpoints::directory)
+        : Optional.empty();
+  }
+
   /** Returns whether a switch is turned on. */
   public boolean has(Flag flag) {
     return flags.contains(flag);

@@ -1,7 +1,7 @@
 package dev.lockstep.tlc.internal.settings;
 
-import java.util.OptionalInt;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * An error in loading or evaluating a spec, in TLC's terms.
@@ -14,7 +14,12 @@ import java.util.Optional;
  *     empty string
  * @param isSetOverflow whether a set is too large to be enumerated
  */
-public record ErrorDescription(int code, Optional<String> message, OptionalInt causeCode, String positions, boolean isSetOverflow) {
+public record ErrorDescription(
+    int code,
+    Optional<String> message,
+    OptionalInt causeCode,
+    String positions,
+    boolean isSetOverflow) {
 
   /** Creates a description of an error that is not in the evaluation of an expression. */
   public ErrorDescription(int code, Optional<String> message) {

@@ -132,9 +132,10 @@ public final class CounterexampleReview {
     }
     return Optional.of(
         StepChecker.noViolation(counts)
-            .inconclusive(CheckCode.MACHINE_CLOSURE.with(
-                "%s, but it is not known whether a behaviour with the conjunct does: %s. To see the run, leave the conjunct out"
-                    .formatted(found, reason))));
+            .inconclusive(
+                CheckCode.MACHINE_CLOSURE.with(
+                    "%s, but it is not known whether a behaviour with the conjunct does: %s. To see the run, leave the conjunct out"
+                        .formatted(found, reason))));
   }
 
   private Optional<Conclusion> decide(List<TLCState> run, String found)
@@ -290,28 +291,35 @@ public final class CounterexampleReview {
     String ruledOut = found + ", but no behaviour with the conjunct does";
     if (!isExhaustive) {
       return StepChecker.noViolation(graph.counts())
-          .inconclusive(CheckCode.MACHINE_CLOSURE.with(ruledOut + "; the simulation ended at that run"));
+          .inconclusive(
+              CheckCode.MACHINE_CLOSURE.with(ruledOut + "; the simulation ended at that run"));
     }
     if (graph.find(LtlFormula.TRUE).isEmpty()) {
       return StepChecker.noViolation(graph.counts())
-          .inconclusive(CheckCode.MACHINE_CLOSURE.with(
-              "the specification allows no behaviour at all; "
-                  + found
-                  + ". To see the run, leave the conjunct out"));
+          .inconclusive(
+              CheckCode.MACHINE_CLOSURE.with(
+                  "the specification allows no behaviour at all; "
+                      + found
+                      + ". To see the run, leave the conjunct out"));
     }
     if (requiresActions && !isSafeWithoutActions(graph.size())) {
       return StepChecker.noViolation(graph.counts())
-          .inconclusive(CheckCode.MACHINE_CLOSURE.with(
-              ruledOut
-                  + ". That may be due to a bound of the model, if the conjunct asks for a step"
-                  + " that the bound forbids. To see the run, leave the conjunct out"));
+          .inconclusive(
+              CheckCode.MACHINE_CLOSURE.with(
+                  ruledOut
+                      + ". That may be due to a bound of the model, if the conjunct asks for a step"
+                      + " that the bound forbids. To see the run, leave the conjunct out"));
     }
-    spec.diagnostics().warn(CheckCode.MACHINE_CLOSURE.with("the specification is not machine closed: " + ruledOut));
+    spec.diagnostics()
+        .warn(
+            CheckCode.MACHINE_CLOSURE.with("the specification is not machine closed: " + ruledOut));
     spec.postconditionNames()
         .forEach(
             name ->
                 spec.diagnostics()
-                    .warn(CheckCode.UNCHECKED_PROPERTY.with(name + " was not checked, since TLC's search ended at that run")));
+                    .warn(
+                        CheckCode.UNCHECKED_PROPERTY.with(
+                            name + " was not checked, since TLC's search ended at that run")));
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
     return StepChecker.noViolation(graph.counts());
   }

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.TlcErrors;
-import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.CheckException.Place;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.internal.MessageText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class EvaluationFailure {
 
   private static final Pattern ERROR_LABEL = Pattern.compile("Error:");
 
-private static final Pattern IN_STATE =
+  private static final Pattern IN_STATE =
       Pattern.compile("(?s)(.*?) While working on the (initial|next) state: ?(.*)");
 
   /**
@@ -53,8 +53,6 @@ private static final Pattern IN_STATE =
    */
   private static final Pattern EXCEPTION_CLASS =
       Pattern.compile("^(?:[a-z]\\w*\\.)+[\\w$]*(?:Exception|Error): ");
-
-  
 
   /**
    * Matches the text that TLC puts before an error in a value that it evaluates only to compute a
@@ -70,12 +68,15 @@ private static final Pattern IN_STATE =
   /** The message for a stack overflow. */
   public static final String STACK_OVERFLOW_MESSAGE =
       "a definition recurses without end, or too deeply for Java's stack: enlarge the stack with"
-          + " the option -Xss, as in LOCKSTEP_JAVA_OPTS=-Xss64m. " + WIDE_GUARD_HINT;
+          + " the option -Xss, as in LOCKSTEP_JAVA_OPTS=-Xss64m. "
+          + WIDE_GUARD_HINT;
 
   /** The message for a stack overflow on TLC's command line. */
   static final String TLC_STACK_OVERFLOW_MESSAGE =
       "This was a Java StackOverflowError. A definition recurses without end, or needs a larger"
-          + " stack, as with Java's option -Xss64m. " + WIDE_GUARD_HINT + ".";
+          + " stack, as with Java's option -Xss64m. "
+          + WIDE_GUARD_HINT
+          + ".";
 
   /** The warning for a counterexample of which only the last state is known. */
   public static final String PARTIAL_RUN_WARNING =
@@ -102,8 +103,8 @@ private static final Pattern IN_STATE =
     String output = String.join("\n", errors);
     List<Place> places = new ArrayList<>(places(diagnosis, output));
     // For a formula that is not Boolean, the message has the right position. The call stack has
-// others, because TLC evaluates invariants while it generates the initial states.
-if (places.isEmpty() || errors.stream().noneMatch(TlcErrors::isNotBoolean)) {
+    // others, because TLC evaluates invariants while it generates the initial states.
+    if (places.isEmpty() || errors.stream().noneMatch(TlcErrors::isNotBoolean)) {
       places.addAll(callStack);
     }
     Place place = places.isEmpty() ? new Place(diagnosis.fileOf(module), 0, 0) : places.getLast();
@@ -115,14 +116,12 @@ if (places.isEmpty() || errors.stream().noneMatch(TlcErrors::isNotBoolean)) {
         cause);
   }
 
-
-
-
   /**
    * Returns the source positions in a message of TLC, which lists the outermost expression first.
    */
   public static List<Place> places(Diagnostics diagnosis, String output) {
-    return PLACE.matcher(MessageText.maskStrings(output))
+    return PLACE
+        .matcher(MessageText.maskStrings(output))
         .results()
         .filter(place -> !StandardModules.isDefinedInStandardModule(place.group(3)))
         .map(
@@ -150,7 +149,9 @@ if (places.isEmpty() || errors.stream().noneMatch(TlcErrors::isNotBoolean)) {
         run,
         failure ->
             Optional.ofNullable(
-                    failure instanceof StackOverflowError ? failure.toString() : failure.getMessage())
+                    failure instanceof StackOverflowError
+                        ? failure.toString()
+                        : failure.getMessage())
                 .ifPresent(reason));
   }
 
@@ -285,10 +286,10 @@ if (places.isEmpty() || errors.stream().noneMatch(TlcErrors::isNotBoolean)) {
       return STACK_OVERFLOW_MESSAGE;
     }
     String reason = error;
-for (Pattern noise : List.of(BOILERPLATE, FINGERPRINT, STACK, PLACE, ERROR_LABEL)) {
-reason = MessageText.removeOutsideStrings(noise, reason);
-}
-reason = MessageText.collapseWhitespace(reason);
+    for (Pattern noise : List.of(BOILERPLATE, FINGERPRINT, STACK, PLACE, ERROR_LABEL)) {
+      reason = MessageText.removeOutsideStrings(noise, reason);
+    }
+    reason = MessageText.collapseWhitespace(reason);
     reason = FINGERPRINT.matcher(reason).replaceAll("");
     reason = STACK.matcher(reason).replaceAll("");
     reason = PLACE.matcher(reason).replaceAll("");
@@ -296,7 +297,9 @@ reason = MessageText.collapseWhitespace(reason);
     reason = Diagnostics.withoutJavaNames(EXCEPTION_CLASS.matcher(reason).replaceFirst(""));
     Matcher state = IN_STATE.matcher(MessageText.maskStrings(reason));
     return state.matches()
-        ? "%s (in the %s state %s)".formatted(reason.substring(0, state.end(1)), state.group(2), reason.substring(state.start(3)))
+        ? "%s (in the %s state %s)"
+            .formatted(
+                reason.substring(0, state.end(1)), state.group(2), reason.substring(state.start(3)))
         : reason;
   }
 }

@@ -1,10 +1,10 @@
 package dev.lockstep.tlc.engine.internal.checking;
 
-import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ModelChecker.Kind;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.engine.internal.CheckSession;
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
@@ -298,17 +298,31 @@ public final class TlcDescriptions {
         !failures.isEmpty()
             && !tool.livenessIsTrue()
             && EvaluationFailure.isSafetyEvaluable(tool, run);
-    int causeCode = switch (failure) {
+    int causeCode =
+        switch (failure) {
           case EvalException inOperator -> inOperator.getErrorCode();
           case StackOverflowError overflow -> EC.SYSTEM_STACK_OVERFLOW;
           case null, default -> EC.GENERAL;
         };
     // TLC repeats an error with its context, and that message contains the others.
-Optional<String> main = messages.stream().filter(text -> TlcErrors.headlineCode(text).isPresent()).findFirst().or(() -> messages.stream().findFirst());
-int code = TlcErrors.headlineCode(main.orElse("")).orElse(causeCode);
-request.listener().failed(new ErrorDescription(code,
-code == EC.SYSTEM_STACK_OVERFLOW ? Optional.of(EvaluationFailure.TLC_STACK_OVERFLOW_MESSAGE) : main,
-failure instanceof EvalException || isInTemporalProperty ? OptionalInt.of(causeCode) : OptionalInt.empty(),
-positions.isEmpty() ? again : positions, main.filter(TlcErrors::isSetOverflow).isPresent()));
+    Optional<String> main =
+        messages.stream()
+            .filter(text -> TlcErrors.headlineCode(text).isPresent())
+            .findFirst()
+            .or(() -> messages.stream().findFirst());
+    int code = TlcErrors.headlineCode(main.orElse("")).orElse(causeCode);
+    request
+        .listener()
+        .failed(
+            new ErrorDescription(
+                code,
+                code == EC.SYSTEM_STACK_OVERFLOW
+                    ? Optional.of(EvaluationFailure.TLC_STACK_OVERFLOW_MESSAGE)
+                    : main,
+                failure instanceof EvalException || isInTemporalProperty
+                    ? OptionalInt.of(causeCode)
+                    : OptionalInt.empty(),
+                positions.isEmpty() ? again : positions,
+                main.filter(TlcErrors::isSetOverflow).isPresent()));
   }
 }

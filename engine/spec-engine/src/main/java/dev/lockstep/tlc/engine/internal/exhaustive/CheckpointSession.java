@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.exhaustive;
 
-import dev.lockstep.tlc.internal.check.Conclusion;
 import dev.lockstep.tlc.Search.Checkpoints;
 import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
@@ -14,6 +13,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
 import dev.lockstep.tlc.internal.BackgroundWork;
 import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.check.Conclusion;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,11 +1,11 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.BundledModules;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -68,7 +68,9 @@ final class PossibleConditions {
         || definition.getArity() > 0
         || definition.getBody() == null
         || definition.getLevel() > LevelConstants.ActionLevel) {
-      throw Diagnostics.undefinedName(source, name,
+      throw Diagnostics.undefinedName(
+          source,
+          name,
           "%s names %s after _POSSIBLE, but module %s has no such state predicate or action"
                   .formatted(source.configName(), name.image, source.module())
               + " without parameters");

@@ -1,11 +1,11 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,9 @@ final class Postconditions {
       for (Token name : new ConfigTokens(source.config()).postconditions()) {
         OpDefNode definition = find(tool.getSpecProcessor().getRootModule(), name.image);
         if (definition == null) {
-          throw Diagnostics.undefinedName(source, name,
+          throw Diagnostics.undefinedName(
+              source,
+              name,
               "%s names %s as a postcondition, but module %s has no such definition without parameters"
                   .formatted(source.configName(), name.image, source.module()));
         }

@@ -1,12 +1,12 @@
 package dev.lockstep.tlc.engine.internal.interpreted;
 
-import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.loading.ConfigTokens;
+import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.engine.internal.operators.TraceValues;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.check.CheckCode;
@@ -58,7 +58,9 @@ public final class StateAlias {
     Token name = named.get();
     OpDefNode definition = spec.tool().getSpecProcessor().getRootModule().getOpDef(name.image);
     if (definition == null || definition.getArity() > 0) {
-      throw Diagnostics.undefinedName(source, name,
+      throw Diagnostics.undefinedName(
+          source,
+          name,
           "%s names %s as an alias, but module %s has no such definition without parameters"
               .formatted(source.configName(), name.image, source.module()));
     }

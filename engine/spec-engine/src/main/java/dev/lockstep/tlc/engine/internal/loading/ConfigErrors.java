@@ -98,7 +98,9 @@ final class ConfigErrors {
 
   /** Returns whether the configuration has a state or action constraint. */
   boolean hasConstraints() {
-    return text.findKeyword(Set.of("CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS")).isPresent();
+    return text.findKeyword(
+            Set.of("CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"))
+        .isPresent();
   }
 
   SpecException errorAt(int line, int column, String message, @Nullable Throwable cause) {

@@ -1,7 +1,5 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
-import dev.lockstep.tlc.internal.MessageText;
-import tla2sany.parser.Token;
 import static dev.lockstep.tlc.internal.MessageText.collapseWhitespace;
 
 import dev.lockstep.common.internal.result.Diagnostic;
@@ -10,6 +8,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
+import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.internal.check.CheckCode;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import java.io.ByteArrayOutputStream;
@@ -33,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import tla2sany.drivers.FrontEndException;
 import tla2sany.drivers.SANY;
 import tla2sany.modanalyzer.SpecObj;
+import tla2sany.parser.Token;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.StandardModules;
 import tla2sany.st.Location;
@@ -105,8 +105,7 @@ public final class Diagnostics {
   /** Records a warning about a spec or configuration that TLC accepts. */
   public void warn(Diagnostic warning) {
     // The constraints that implement _POSSIBLE exclude no state, so they need no warning.
-    boolean applies =
-        !warning.is(CheckCode.LIVENESS_WITH_CONSTRAINTS) || config.hasConstraints();
+    boolean applies = !warning.is(CheckCode.LIVENESS_WITH_CONSTRAINTS) || config.hasConstraints();
     if (applies && warnings.add(warning)) {
       CheckSession.request().listener().warned(warning);
     }
@@ -209,7 +208,7 @@ public final class Diagnostics {
       Optional<String> errors = algorithm.getValue().errors();
       if (errors.isPresent()) {
         announce(EC.TLC_PARSING_FAILED);
-return ofAlgorithm(algorithm.getKey(), algorithm.getValue(), errors.get(), failure);
+        return ofAlgorithm(algorithm.getKey(), algorithm.getValue(), errors.get(), failure);
       }
     }
     return ofTlcFailure(failure);
@@ -469,7 +468,10 @@ return ofAlgorithm(algorithm.getKey(), algorithm.getValue(), errors.get(), failu
     if (tool.getNextStateSpec() == null
         && tool.getSpecProcessor().getRootModule().getVariableDecls().length > 0) {
       announce(EC.TLC_STATES_AND_NO_NEXT_ACTION);
-throw config.errorAt(0, 0, "%s names no next-state relation: add NEXT, or a SPECIFICATION with [][…]_vars"
+      throw config.errorAt(
+          0,
+          0,
+          "%s names no next-state relation: add NEXT, or a SPECIFICATION with [][…]_vars"
               .formatted(source.configName()),
           null);
     }
@@ -552,9 +554,9 @@ throw config.errorAt(0, 0, "%s names no next-state relation: add NEXT, or a SPEC
       file = module == null ? file : resolver.fileOf(module);
       line = Integer.parseInt(position.group(1));
       column = Integer.parseInt(position.group(2));
-    output = output.substring(0, position.start()) + output.substring(position.end());
-}
-String reason = withoutJavaNames(collapseWhitespace(output));
+      output = output.substring(0, position.start()) + output.substring(position.end());
+    }
+    String reason = withoutJavaNames(collapseWhitespace(output));
     return new SpecException(file, line, column, subject + ": " + reason, failure);
   }
 

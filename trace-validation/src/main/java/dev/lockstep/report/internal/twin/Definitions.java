@@ -1,7 +1,7 @@
-package dev.lockstep.site.internal.twin;
+package dev.lockstep.report.internal.twin;
 
-import dev.lockstep.site.internal.code.SpecModule;
-import dev.lockstep.site.internal.code.SpecModule.Definition;
+import dev.lockstep.catalog.internal.SpecModule;
+import dev.lockstep.catalog.internal.SpecModule.Definition;
 import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.lockstep.site.internal.twin;
+package dev.lockstep.report.internal.twin;
 
 import dev.lockstep.report.internal.ValueDifference;
 import dev.lockstep.tlc.Conjunct;

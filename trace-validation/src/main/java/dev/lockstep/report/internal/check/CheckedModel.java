@@ -1,17 +1,19 @@
-package dev.lockstep.site.internal.run;
+package dev.lockstep.report.internal.check;
 
 import dev.lockstep.catalog.Diagram;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.check.internal.CheckSubject;
+import dev.lockstep.check.internal.CheckSubject.Entry;
 import dev.lockstep.report.internal.Mark;
 import dev.lockstep.report.internal.RunDiagram;
 import dev.lockstep.report.internal.RunsPage;
 import dev.lockstep.report.internal.ShownRun;
 import dev.lockstep.report.internal.SpecLayout;
-import dev.lockstep.site.internal.twin.Change;
-import dev.lockstep.site.internal.twin.Definitions;
-import dev.lockstep.site.internal.twin.Mistake;
-import dev.lockstep.site.internal.twin.TwinPair;
+import dev.lockstep.report.internal.twin.Change;
+import dev.lockstep.report.internal.twin.Definitions;
+import dev.lockstep.report.internal.twin.Mistake;
+import dev.lockstep.report.internal.twin.TwinPair;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.ModelChecker.TraceStep;
@@ -31,8 +33,6 @@ import java.util.stream.Collectors;
  */
 public final class CheckedModel {
 
-  private record Entry(SpecFiles files, Model model) {}
-
   private final String title;
   private final SpecSource source;
   private final Optional<Entry> entry;
@@ -45,20 +45,15 @@ public final class CheckedModel {
     this.firstNumber = firstNumber;
   }
 
-  /** Returns a user's own model. */
-  public static CheckedModel of(SpecSource source) {
-    return new CheckedModel(source.module(), source, Optional.empty(), 0);
-  }
-
   /** Returns a model of the catalog, whose files must stay open while it is used. */
   public static CheckedModel of(String title, SpecFiles files, Model model) {
     return new CheckedModel(
         title, files.withInvariants(model), Optional.of(new Entry(files, model)), 0);
   }
 
-  /** Returns this model with the numbers of the command's output, in which the start is step 1. */
-  public CheckedModel numberedFromOne() {
-    return new CheckedModel(title, source, entry, 1);
+  /** Returns a model with the numbers of the command's output, in which the start is step 1. */
+  static CheckedModel numberedFromOne(String title, CheckSubject subject) {
+    return new CheckedModel(title, subject.source(), subject.entry(), 1);
   }
 
   /** Returns the verdict of a check with its reason, but without its counterexample. */

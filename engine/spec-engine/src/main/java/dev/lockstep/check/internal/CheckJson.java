@@ -1,4 +1,4 @@
-package dev.lockstep.cli.internal.check;
+package dev.lockstep.check.internal;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +10,7 @@ import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker.Printed;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.internal.output.ValueJson;
+import dev.lockstep.tlc.internal.settings.SymmetryReport;
 import java.util.List;
 
 /** Adds the results of {@code check} to a JSON document. */
@@ -108,5 +109,12 @@ final class CheckJson {
     ObjectNode counterexample = document.putObject("counterexample");
     ValueJson.addSteps(counterexample.putArray("steps"), result.trace());
     result.loopsBackTo().ifPresent(index -> counterexample.put("loopsBackToStep", index + 1));
+  }
+
+  static void addSymmetry(ObjectNode document, SymmetryReport found) {
+    ObjectNode node = document.putObject("symmetry").put("used", found.isUsed());
+    ArrayNode sets = node.putArray("sets");
+    found.sets().forEach(set -> set.forEach(sets.addArray()::add));
+    node.put("note", found.note());
   }
 }

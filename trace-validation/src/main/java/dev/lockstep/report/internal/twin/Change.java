@@ -1,4 +1,4 @@
-package dev.lockstep.site.internal.twin;
+package dev.lockstep.report.internal.twin;
 
 /**
  * One difference between a twin and the right spec.

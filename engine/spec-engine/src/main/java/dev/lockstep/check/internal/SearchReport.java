@@ -1,9 +1,9 @@
-package dev.lockstep.cli.internal.check;
+package dev.lockstep.check.internal;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.SearchResult;
@@ -86,7 +86,7 @@ final class SearchReport {
     }
   }
 
-  void show(CommandOutput output) {
+  void show(TextOutput output) {
     if (!found.actions().isEmpty()) {
       showCoverage(output);
     }
@@ -100,7 +100,7 @@ final class SearchReport {
     }
   }
 
-  private void showRareActions(CommandOutput output) {
+  private void showRareActions(TextOutput output) {
     List<String> rare =
         rare().stream()
             .map(
@@ -133,7 +133,7 @@ final class SearchReport {
         .toList();
   }
 
-  private void showCoverage(CommandOutput output) {
+  private void showCoverage(TextOutput output) {
     double all = found.actions().stream().mapToLong(count -> count.time().toNanos()).sum();
     TextTable table = new TextTable("action", "where", "tried", "steps", "outside", "time", "");
     for (ActionCount count : found.actions()) {

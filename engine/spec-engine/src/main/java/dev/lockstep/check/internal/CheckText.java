@@ -1,8 +1,10 @@
-package dev.lockstep.cli.internal.check;
+package dev.lockstep.check.internal;
 
 import dev.lockstep.catalog.Diagram;
-import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.SequenceDiagram;
@@ -19,18 +21,19 @@ import dev.lockstep.tlc.internal.output.Verdicts;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /** Formats the results of {@code check} as text. */
 final class CheckText {
 
-  private final CommandOutput output;
+  private final TextOutput output;
   private final StepNames names;
 
-  CheckText(CommandOutput output) {
+  CheckText(TextOutput output) {
     this(output, StepNames.WITHOUT_SPEC);
   }
 
-  CheckText(CommandOutput output, StepNames names) {
+  CheckText(TextOutput output, StepNames names) {
     this.output = output;
     this.names = names;
   }
@@ -169,5 +172,30 @@ final class CheckText {
     return steps.stream()
         .map(step -> step.alias().isEmpty() ? step : new TraceStep(step.action(), step.alias()))
         .toList();
+  }
+
+  String comparisonLine(PinnedCheck check) {
+    Model checked = check.model();
+    String expected =
+        property(checked.verdict(), checked.property())
+            + formatCount(", %s distinct", checked.distinct())
+            + formatCount(" of %s states", checked.total());
+    return switch (check.verdict()) {
+      case HOLDS ->
+          checked.verdict() == Verdict.VIOLATED
+              ? output.style().good("refuted as expected") + ": " + expected
+              : output.style().good("as expected") + ": " + expected;
+      case VIOLATED -> output.style().bad("not as expected") + ": " + expected;
+      case INCONCLUSIVE ->
+          output.style().unsure("not compared") + " with what is expected: " + expected;
+    };
+  }
+
+  private static String formatCount(String format, OptionalLong number) {
+    return number.isPresent() ? format.formatted(TextFormats.number(number.getAsLong())) : "";
+  }
+
+  static String property(Verdict verdict, Optional<String> property) {
+    return property.orElseGet(() -> TextFormats.word(verdict));
   }
 }

@@ -1,5 +1,5 @@
 /** Compares a twin (a deliberately wrong variant of a spec) with the right spec. */
 @NullMarked
-package dev.lockstep.site.internal.twin;
+package dev.lockstep.report.internal.twin;
 
 import org.jspecify.annotations.NullMarked;

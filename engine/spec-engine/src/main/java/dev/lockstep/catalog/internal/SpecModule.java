@@ -1,4 +1,4 @@
-package dev.lockstep.site.internal.code;
+package dev.lockstep.catalog.internal;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public record SpecModule(
     }
 
     /** Returns the modules that it instantiates. */
-    List<String> instances() {
+    public List<String> instances() {
       return findAll(INSTANCE, text);
     }
   }
@@ -142,7 +142,7 @@ public record SpecModule(
   }
 
   /** Returns whether this module has a definition with the given name. */
-  boolean defines(String definition) {
+  public boolean defines(String definition) {
     return definitions.stream().anyMatch(candidate -> candidate.name().equals(definition));
   }
 

@@ -1,0 +1,136 @@
+package dev.lockstep.check.internal;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Result;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.common.internal.text.TextOutput;
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.tlc.EngineResult;
+import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.check.AssessedSearch;
+import dev.lockstep.tlc.internal.output.Verdicts;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.SymmetryReport;
+import java.util.Optional;
+
+/**
+ * The result of checking one model. Instances are immutable and thread-safe.
+ *
+ * @param assessment the final verdict. For a model with a pinned result, it says whether the search
+ *     has found that result, so a twin that is refuted holds
+ * @param found the verdict of the search itself, with its counterexample, counts and engine
+ * @param comparison the comparison with the pinned result, if there is one
+ * @param symmetry a symmetry that the configuration does not declare, if the check has looked for
+ *     one
+ */
+public record CheckResult(
+    CheckSubject subject,
+    Assessment assessment,
+    EngineResult found,
+    Optional<PinnedCheck> comparison,
+    Optional<SymmetryReport> symmetry)
+    implements Result {
+
+  /** Returns the result of a search, which may be a provisional one. */
+  public static CheckResult of(
+      CheckSubject subject,
+      CheckRequest request,
+      AssessedSearch search,
+      Optional<SymmetryReport> symmetry) {
+    Assessment own = search.assessment();
+    Optional<Model> pinned = subject.pinnedFor(request.search());
+    if (pinned.isEmpty()) {
+      return new CheckResult(subject, own, search.found(), Optional.empty(), symmetry);
+    }
+    // The counts at a counterexample depend on the order of the search.
+    boolean isReproducible =
+        request.options().workers() == 1
+            && request.resumesFrom().isEmpty()
+            && request.search() instanceof Search.Exhaustive;
+    PinnedCheck check = PinnedCheck.of(pinned.get(), search.result(), isReproducible);
+    Assessment compared =
+        new Assessment(Verdicts.outcomeOf(check.verdict()), own.reason(), own.warnings())
+            .strict(request.strict());
+    EngineResult found = search.weakenedTo(compared).found();
+    return new CheckResult(
+        subject,
+        compared,
+        found,
+        Optional.of(new PinnedCheck(check.model(), found.result(), check.differences())),
+        symmetry);
+  }
+
+  /** Returns the final verdict. */
+  public Verdict verdict() {
+    return Verdicts.of(assessment.outcome());
+  }
+
+  /** Returns, in one line, why a result does not hold. */
+  public String explanation() {
+    return comparison.isPresent() && verdict() == Verdict.VIOLATED
+        ? String.join("; ", comparison.get().differences())
+        : CheckText.reason(found.result());
+  }
+
+  /** Returns the counts, the duration and the engine, in one line. */
+  public String figures() {
+    return CheckText.figures(found);
+  }
+
+  @Override
+  public void print(TextOutput output) {
+    CheckText text = new CheckText(output, StepNames.of(subject.source()));
+    if (comparison.isEmpty()) {
+      printSummary(subject.title(), output);
+      text.show(found.result(), subject.diagram());
+      text.showDeadlockHint(found.result());
+    } else {
+      PinnedCheck check = comparison.get();
+      output.line(
+          "%s  %s".formatted(output.style().strong(subject.title()), check.model().about()));
+      output.line("  " + text.verdict(found));
+      output.line("  " + text.comparisonLine(check));
+      check.differences().forEach(difference -> output.line("  " + output.style().bad(difference)));
+      text.show(found.result(), subject.diagram());
+    }
+    new SearchReport(found).show(output);
+  }
+
+  /** Prints only the line with the verdict of the search. */
+  public void printSummary(String name, TextOutput output) {
+    output.line(
+        "%s  %s".formatted(output.style().strong(name), new CheckText(output).verdict(found)));
+  }
+
+  @Override
+  public ObjectNode toJson() {
+    ObjectNode json =
+        JsonNodeFactory.instance.objectNode().put("verdict", TextFormats.word(verdict()));
+    subject
+        .entry()
+        .ifPresent(
+            entry ->
+                json.put("protocol", entry.files().protocol().name())
+                    .put("model", entry.model().name()));
+    if (comparison.isPresent()) {
+      CheckJson.add(json, comparison.get(), /* withTrace= */ true);
+    } else {
+      CheckJson.add(json, found.result());
+    }
+    CheckJson.addEngine(json, found);
+    new SearchReport(found).addTo(json);
+    symmetry.ifPresent(report -> CheckJson.addSymmetry(json, report));
+    return json;
+  }
+
+  /** Adds the violated property, the counts and the engine, but not the counterexample. */
+  public void addSummaryTo(ObjectNode json) {
+    CheckJson.addResult(json, found.result());
+    CheckJson.addEngine(json, found);
+  }
+}

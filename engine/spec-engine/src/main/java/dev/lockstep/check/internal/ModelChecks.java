@@ -1,0 +1,72 @@
+package dev.lockstep.check.internal;
+
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.check.AssessedSearch;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.check.PinnedSearch;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.SymmetryReport;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a model as {@code lockstep check} does. This class is thread-safe. */
+public final class ModelChecks {
+
+  private ModelChecks() {}
+
+  /** Checks a user's own model, like {@link #run(CheckSubject, CheckRequest)}. */
+  public static CheckResult run(SpecSource source, CheckRequest request)
+      throws SpecException, InterruptedException {
+    return run(CheckSubject.of(source), request);
+  }
+
+  /**
+   * Checks a model. A model of the catalog holds if its result is the pinned one.
+   *
+   * @throws SpecException if the model cannot be loaded or evaluated, or does not suit the request.
+   *     {@link FailedCheck} shows the details of an error in the evaluation
+   * @throws InterruptedException if the calling thread was interrupted. The check has then stopped
+   */
+  public static CheckResult run(CheckSubject subject, CheckRequest request)
+      throws SpecException, InterruptedException {
+    if (subject.pinnedFor(request.search()).isPresent()) {
+      return CheckResult.of(subject, request, searchPinned(subject, request), Optional.empty());
+    }
+    AtomicReference<@Nullable SymmetryReport> symmetry = new AtomicReference<>();
+    Consumer<SymmetryReport> listener =
+        report -> {
+          symmetry.set(report);
+          request.symmetryListener().ifPresent(own -> own.accept(report));
+        };
+    AssessedSearch search =
+        Checker.search(subject.source(), request.toBuilder().symmetryListener(listener).build());
+    return CheckResult.of(subject, request, search, Optional.ofNullable(symmetry.get()));
+  }
+
+  private static AssessedSearch searchPinned(CheckSubject subject, CheckRequest request)
+      throws SpecException, InterruptedException {
+    CheckSubject.Entry entry = subject.entry().orElseThrow();
+    Model model = entry.model();
+    Predicate<ModelChecker.Result> isAsPinned =
+        result ->
+            PinnedCheck.of(model, result, request.options().workers() == 1).differences().isEmpty();
+    try {
+      return PinnedSearch.run(subject.source(), request, model.verdict(), isAsPinned);
+    } catch (SpecException e) {
+      // A checkpoint may predate the protocol's invariants. Then resume the check without them.
+      SpecSource plain = entry.files().model(model);
+      if (request.resumesFrom().filter(folder -> folder.toString().equals(e.file())).isPresent()
+          && !plain.equals(subject.source())) {
+        return PinnedSearch.run(plain, request, model.verdict(), isAsPinned);
+      }
+      throw e;
+    }
+  }
+}

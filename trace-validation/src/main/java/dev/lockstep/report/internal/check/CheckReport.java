@@ -1,0 +1,85 @@
+package dev.lockstep.report.internal.check;
+
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.PinnedCheck;
+import dev.lockstep.check.internal.CheckResult;
+import dev.lockstep.check.internal.FailedCheck;
+import dev.lockstep.check.internal.ProtocolCheckResult;
+import dev.lockstep.report.internal.RunsPage;
+import dev.lockstep.report.internal.ShownRun;
+import dev.lockstep.tlc.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** Turns the result of a model check into the page of {@code check --report}. */
+public final class CheckReport {
+
+  private CheckReport() {}
+
+  /** Writes the page of a result atomically. */
+  public static void write(Path file, CheckResult result) throws IOException {
+    RunsPage.write(file, "check", result.subject().title(), Map.of(), of(result));
+  }
+
+  /** Returns the content of the page for one model. The spec is loaded again to draw a run. */
+  public static List<ShownRun> of(CheckResult result) throws IOException {
+    CheckedModel model = CheckedModel.numberedFromOne(result.subject().title(), result.subject());
+    return List.of(withDetails(model.show(result.found().result()), result));
+  }
+
+  /** Returns the content of the page for a check that has ended with the given error message. */
+  public static List<ShownRun> of(FailedCheck failed, String message) {
+    CheckedModel model = CheckedModel.numberedFromOne(failed.subject().title(), failed.subject());
+    return List.of(model.show(failed.failure(), message));
+  }
+
+  /**
+   * Returns the results of several models. Those that are not as expected come first. Only the
+   * first counterexamples are drawn, because the spec of each has to be loaded again.
+   */
+  public static List<ShownRun> of(ProtocolCheckResult protocol) throws IOException {
+    List<ShownRun> results = new ArrayList<>();
+    int runs = 0;
+    for (CheckResult result :
+        protocol.models().stream()
+            .sorted(Comparator.comparing(each -> each.verdict() == Verdict.HOLDS))
+            .toList()) {
+      PinnedCheck check = result.comparison().orElseThrow();
+      boolean isOmitted = !check.result().trace().isEmpty() && ++runs > RunsPage.MAX_RUNS;
+      CheckedModel numbered = CheckedModel.numberedFromOne(check.model().name(), result.subject());
+      ShownRun shown = isOmitted ? numbered.verdict(check.result()) : numbered.show(check.result());
+      String summary =
+          switch (check.verdict()) {
+            case HOLDS -> "As expected. ";
+            case VIOLATED -> "Not as expected: " + result.explanation() + ". ";
+            case INCONCLUSIVE -> "";
+          };
+      shown.summary(
+          summary
+              + (check.model().kind() == Model.Kind.TWIN ? "A deliberately wrong variant: " : "")
+              + check.model().about()
+              + " "
+              + numbered.sentence(check.result())
+              + (isOmitted ? " Add --model " + check.model().name() + " to see the run." : ""));
+      boolean isDrawn = !isOmitted && !check.result().trace().isEmpty();
+      results.add(isDrawn ? withDetails(shown, result) : shown);
+    }
+    return results;
+  }
+
+  private static ShownRun withDetails(ShownRun shown, CheckResult result) {
+    shown.note(result.figures());
+    if (result.comparison().isEmpty()) {
+      return shown;
+    }
+    return switch (result.verdict()) {
+      case HOLDS -> shown.note("This is the result that the catalog expects.");
+      case VIOLATED -> shown.text("Not as expected: " + result.explanation() + ".");
+      case INCONCLUSIVE -> shown;
+    };
+  }
+}
