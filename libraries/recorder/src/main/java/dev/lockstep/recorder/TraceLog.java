@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Each node can have its own log, as nodes in separate processes do, or several nodes can share
  * one.
  *
- * <p><b>Durability.</b> Each line is written whole, in a single call. When {@link Event#record}
- * returns, the line has been passed to the operating system, so it survives a crash of the process
- * but not a loss of power. A {@linkplain LogBuilder#buffered buffered} log keeps lines in memory
- * until its buffer is full, and a crash loses those lines.
+ * <p><b>Durability.</b> Without a buffer, each line is written whole, in a single call. When {@link
+ * Event#record} returns, the line has been passed to the operating system, so it survives a crash
+ * of the process but not a loss of power. A {@linkplain LogBuilder#buffered buffered} log keeps
+ * lines in memory until its buffer is full, and a crash loses those lines. Meanwhile its file ends
+ * inside a line, which shows that events are missing.
  *
  * <p><b>Errors.</b> If an event is lost, for example because it has an invalid value, the log gets
  * a line that marks the gap. A validation ends at that line, and never holds. No event is written
