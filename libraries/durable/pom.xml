@@ -44,6 +44,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The outbox and the inbox are tested with this module's databases and simulated disk. -->
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-parts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <scope>test</scope>

@@ -1,9 +1,11 @@
 package dev.lockstep.parts;
 
+import dev.lockstep.parts.internal.sql.Backoff;
+import dev.lockstep.parts.internal.sql.OptionalApi;
+import dev.lockstep.parts.internal.sql.SqlSession;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 
 /**
  * The inbox of the transactional outbox pattern: a table that records which messages have taken
@@ -14,8 +16,7 @@ import java.sql.SQLException;
  * CREATE TABLE inbox (sender VARCHAR, number BIGINT, PRIMARY KEY (sender, number))
  * }</pre>
  *
- * <p>The application may delete a row once no duplicate of its message can arrive any more. The
- * database must report a duplicate key with the SQL state 23505.
+ * <p>The application may delete a row once no duplicate of its message can arrive any more. PostgreSQL, SQLite and H2 are supported.
  *
  * <p>This class is thread-safe. Each thread must use its own connection.
  *
@@ -23,8 +24,6 @@ import java.sql.SQLException;
  * @see OutboxTable
  */
 public final class InboxTable {
-
-  private static final String DUPLICATE_KEY = "23505";
 
   /** The database changes that a message causes. */
   @FunctionalInterface
@@ -54,30 +53,66 @@ public final class InboxTable {
 
   /**
    * Commits the effect of a message together with its inbox row, unless the message is a duplicate.
-   * Acknowledge the message if this method returns, but not if it throws.
+   * Acknowledge the message if this method returns, but not if it throws. When it returns, the
+   * effect is durable.
    *
-   * @param connection a connection without uncommitted changes; this method commits or rolls back
-   *     its transaction
+   * <p>The effect runs at the connection's isolation level. After a serialization failure or a
+   * deadlock, it is rolled back and runs again. On PostgreSQL, the failure is thrown instead if the
+   * caller has already run a statement, because the rollback would undo a {@code SET}.
+   *
+   * @param connection a connection without uncommitted changes, on which this method runs its own
+   *     transaction. That also ends the snapshot of any earlier query
    * @param sender the name of the outbox, unique among those that send to this inbox
    * @param number the number of the message in that outbox
    * @return whether the message was new
-   * @throws IllegalArgumentException if the connection is in auto-commit mode
+   * @throws IllegalArgumentException if the connection is in auto-commit mode, has uncommitted
+   *     changes, belongs to a transaction of Spring, or has turned off the journal or the syncs of
+   *     an SQLite file. Nothing has then been changed
+   * @see #applyInTransaction
    */
   public boolean apply(Connection connection, String sender, long number, Effect effect)
       throws SQLException {
     TableChecks.requireTransaction(connection);
+    SqlSession session = SqlSession.of(connection);
+    boolean mayRetry = !session.mayHaveUncommittedSettings();
+    if (OptionalApi.isInSpringTransaction(connection)
+        || Backoff.retry(session, session::hasChanges)) {
+      throw new IllegalArgumentException(
+          "the connection is in a transaction of the application, which apply would commit: end"
+              + " that transaction first, or call applyInTransaction and acknowledge the message"
+              + " after your commit");
+    }
+    Backoff.Attempt<Boolean> attempt = () -> applyAndCommit(session, sender, number, effect);
+    return mayRetry ? Backoff.retry(session, attempt) : attempt.run();
+  }
+
+  /**
+   * Adds the effect of a message and its inbox row to the caller's transaction, unless the message
+   * is a duplicate. This method never ends the transaction. Acknowledge the message, even a
+   * duplicate, only after you have committed. If this method throws, it has undone only its own changes and those of the effect.
+   *
+   * <p>An H2 file must have {@code WRITE_DELAY=0}, or else a crash can lose your commit.
+   *
+   * @param sender the name of the outbox, unique among those that send to this inbox
+   * @param number the number of the message in that outbox
+   * @return whether the message was new
+   * @throws IllegalArgumentException if the connection is in auto-commit mode, or if PostgreSQL or
+   *     SQLite would not sync its commit. Nothing has then been changed
+   */
+  public boolean applyInTransaction(
+      Connection transaction, String sender, long number, Effect effect) throws SQLException {
+    TableChecks.requireTransaction(transaction);
+    SqlSession session = SqlSession.of(transaction);
+    session.requireDurableCommit();
+    // Spring commits after a checked exception, so a failed effect must not leave its inbox row.
+    Savepoint before = session.savepoint();
     try {
-      if (!tryInsert(connection, sender, number)) {
-        connection.rollback();
-        return false;
-      }
-      effect.run();
-      requireRecord(connection, sender, number);
-      connection.commit();
-      return true;
+      boolean isNew = applyIfNew(session, sender, number, effect);
+      transaction.releaseSavepoint(before);
+      return isNew;
     } catch (Throwable failure) {
       try {
-        connection.rollback();
+        transaction.rollback(before);
       } catch (SQLException another) {
         failure.addSuppressed(another);
       }
@@ -85,40 +120,36 @@ public final class InboxTable {
     }
   }
 
-  /**
-   * Checks that the inbox row still exists. If the effect has swallowed the failure of a statement,
-   * the transaction may have been aborted. PostgreSQL then treats a commit as a rollback, and
-   * reports no error.
-   */
-  private void requireRecord(Connection connection, String sender, long number)
+  private boolean applyAndCommit(SqlSession session, String sender, long number, Effect effect)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(select)) {
-      statement.setString(1, sender);
-      statement.setLong(2, number);
-      try (ResultSet row = statement.executeQuery()) {
-        if (!row.next()) {
-          throw new SQLException(
-              "the transaction was rolled back during the effect: let the effect throw instead");
-        }
+    session.requireRecoverable();
+    try {
+      boolean isNew = applyIfNew(session, sender, number, effect);
+      // A duplicate is acknowledged too, and the commit of its original may not be durable yet.
+      session.commitDurably();
+      return isNew;
+    } catch (Throwable failure) {
+      try {
+        session.rollback();
+      } catch (SQLException another) {
+        failure.addSuppressed(another);
       }
+      throw failure;
     }
   }
 
-  /**
-   * Inserts the inbox row, and returns false if it already exists. A duplicate key indicates a
-   * duplicate message only in this statement. In the effect, it is a failure.
-   */
-  private boolean tryInsert(Connection connection, String sender, long number) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(insert)) {
-      statement.setString(1, sender);
-      statement.setLong(2, number);
-      statement.executeUpdate();
-      return true;
-    } catch (SQLException e) {
-      if (DUPLICATE_KEY.equals(e.getSQLState())) {
-        return false;
-      }
-      throw e;
+  private boolean applyIfNew(SqlSession session, String sender, long number, Effect effect)
+      throws SQLException {
+    if (!session.insertIfAbsent(insert, sender, number)) {
+      return false;
     }
+    effect.run();
+    // If the effect has swallowed the failure of a statement, the transaction may have been
+    // aborted. PostgreSQL then treats a commit as a rollback, and reports no error.
+    if (session.query(select, sender, number) == null) {
+      throw new SQLException(
+          "the transaction was rolled back during the effect: let the effect throw instead");
+    }
+    return true;
   }
 }

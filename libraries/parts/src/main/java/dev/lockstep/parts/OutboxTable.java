@@ -1,9 +1,14 @@
 package dev.lockstep.parts;
 
+import dev.lockstep.parts.internal.sql.Backoff;
+import dev.lockstep.parts.internal.sql.MessageLock;
+import dev.lockstep.parts.internal.sql.SqlSession;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A transactional outbox: a table of messages that are sent if and only if their transactions
@@ -20,14 +25,17 @@ import java.sql.SQLException;
  *   arrived TIMESTAMP)
  * }</pre>
  *
+ * <p>PostgreSQL, SQLite and H2 are supported. In SQLite, the first column must be {@code number
+ * INTEGER PRIMARY KEY AUTOINCREMENT}.
+ *
  * <p>The application is also responsible for deleting rows in which {@code arrived} is set, which
  * it may do at any time. If it keeps many such rows, the relay (the code that sends the messages)
  * needs an index. In PostgreSQL, use a partial index on {@code (number) WHERE arrived IS NULL}.
  * With an index on {@code (arrived, number)}, PostgreSQL may read all delivered rows for each
  * message.
  *
- * <p>This class is thread-safe. Each thread must use its own connection. Running several relays is
- * safe, and only causes duplicates.
+ * <p>This class is thread-safe. Each thread must use its own connection. Several relays take turns,
+ * also from different processes. On H2, relays in different processes send duplicates instead.
  *
  * @see "Outbox.tla, transactions of the service, and the relay"
  */
@@ -45,9 +53,10 @@ public final class OutboxTable {
     void send(long number, String payload) throws E;
   }
 
-  private final String insert;
-  private final String next;
-  private final String mark;
+  private record Message(long number, String payload) {}
+
+  private final String table;
+  private final Duration takeoverDelay;
 
   /**
    * Creates an outbox that uses the table with the given name.
@@ -56,13 +65,12 @@ public final class OutboxTable {
    *     qualified by a schema
    */
   public OutboxTable(String table) {
-    String name = TableChecks.checkName(table);
-    this.insert = "INSERT INTO " + name + " (payload) VALUES (?)";
-    this.next =
-        "SELECT number, payload FROM "
-            + name
-            + " WHERE arrived IS NULL ORDER BY number FETCH FIRST 1 ROW ONLY";
-    this.mark = "UPDATE " + name + " SET arrived = CURRENT_TIMESTAMP WHERE number = ?";
+    this(table, Duration.ofSeconds(10));
+  }
+
+  OutboxTable(String table, Duration takeoverDelay) {
+    this.table = TableChecks.checkName(table);
+    this.takeoverDelay = takeoverDelay;
   }
 
   /**
@@ -74,43 +82,88 @@ public final class OutboxTable {
    */
   public void insert(Connection transaction, String payload) throws SQLException {
     TableChecks.requireTransaction(transaction);
-    try (PreparedStatement statement = transaction.prepareStatement(insert)) {
-      statement.setString(1, payload);
-      statement.executeUpdate();
-    }
+    SqlSession.of(transaction)
+        .updateInTransaction("INSERT INTO " + table + " (payload) VALUES (?)", payload);
   }
 
   /**
    * Sends the committed, undelivered message with the lowest number, and then marks it as delivered
-   * by setting {@code arrived}. If the transport throws, the message is not marked, and all later
-   * messages wait for it.
+   * by setting {@code arrived}. The message is first made durable, in case its commit was not. If
+   * the transport throws, the message is not marked, and all later messages wait for it.
+   *
+   * <p>While another relay is sending that message, this method waits for its turn. If the other
+   * relay has not finished after ten seconds, this one sends the message too. The method returns
+   * true without sending if other relays have been delivering messages for ten seconds, and false
+   * if the thread is interrupted while it waits.
    *
    * @return whether there was a message to send; if not, call this method again after a pause
-   * @throws IllegalArgumentException if the connection could see uncommitted messages
+   * @throws IllegalArgumentException if the connection could see uncommitted messages, or if it has
+   *     turned off the journal or the syncs of an SQLite file
    */
   public <E extends Exception> boolean relay(Connection connection, Transport<E> transport)
       throws SQLException, E {
+    SqlSession session = SqlSession.of(connection);
     if (!connection.getAutoCommit()
-        || connection.getTransactionIsolation() < Connection.TRANSACTION_READ_COMMITTED) {
+        || connection.getTransactionIsolation() < Connection.TRANSACTION_READ_COMMITTED
+        || session.hasChanges()) {
       throw new IllegalArgumentException(
           "the relay could see messages that are not committed: give it a connection in"
               + " auto-commit mode, with READ COMMITTED or more");
     }
-    long number;
-    String payload;
-    try (PreparedStatement statement = connection.prepareStatement(next);
-        ResultSet row = statement.executeQuery()) {
-      if (!row.next()) {
+    long startNanos = System.nanoTime();
+    do {
+      Optional<Message> next = Backoff.retry(session, () -> nextDurable(connection, session));
+      if (next.isEmpty()) {
         return false;
       }
-      number = row.getLong(1);
-      payload = row.getString(2);
-    }
-    transport.send(number, payload);
-    try (PreparedStatement statement = connection.prepareStatement(mark)) {
-      statement.setLong(1, number);
-      statement.executeUpdate();
-    }
+      long number = next.get().number();
+      Optional<MessageLock> turn = awaitTurn(session, number);
+      if (turn.isEmpty()) {
+        return false;
+      }
+      MessageLock lock = turn.get();
+      try (lock) {
+        if (next.equals(Backoff.retry(session, () -> next(connection, session)))) {
+          transport.send(number, next.get().payload());
+          String mark = "UPDATE " + table + " SET arrived = CURRENT_TIMESTAMP WHERE number = ?";
+          Backoff.retry(session, () -> session.update(mark, number));
+          return true;
+        }
+      }
+    } while (System.nanoTime() - startNanos < takeoverDelay.toNanos());
     return true;
+  }
+
+  /** Waits until this relay may send a message, or returns empty after an interrupt. */
+  private Optional<MessageLock> awaitTurn(SqlSession session, long number) throws SQLException {
+    Backoff backoff = new Backoff(takeoverDelay);
+    do {
+      Optional<MessageLock> lock =
+          Backoff.retry(session, () -> Optional.ofNullable(session.tryLock(table, number)));
+      if (lock.isPresent()) {
+        return lock;
+      }
+    } while (backoff.pause());
+    // The other relay may hang for ever, and a duplicate does no harm.
+    return Thread.currentThread().isInterrupted() ? Optional.empty() : Optional.of(() -> {});
+  }
+
+  private Optional<Message> nextDurable(Connection connection, SqlSession session)
+      throws SQLException {
+    Optional<Message> next = next(connection, session);
+    if (next.isPresent()) {
+      session.makeDurable(table, next.get().number());
+    }
+    return next;
+  }
+
+  private Optional<Message> next(Connection connection, SqlSession session) throws SQLException {
+    String sql = "SELECT number, payload FROM " + table + " WHERE arrived IS NULL ORDER BY number ";
+    try (PreparedStatement statement = connection.prepareStatement(sql + session.firstRowOnly());
+        ResultSet row = statement.executeQuery()) {
+      return row.next()
+          ? Optional.of(new Message(row.getLong(1), row.getString(2)))
+          : Optional.empty();
+    }
   }
 }

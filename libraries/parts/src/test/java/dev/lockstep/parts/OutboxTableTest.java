@@ -16,6 +16,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -222,6 +223,42 @@ class OutboxTableTest {
 
     assertThatThrownBy(() -> inbox.apply(transaction(), "bank", 1, () -> {}))
         .isInstanceOf(SQLException.class);
+  }
+
+  @Test
+  void a_relay_that_hangs_does_not_hold_up_the_others_for_ever() throws SQLException {
+    Connection service = transaction();
+    outbox.insert(service, "tea");
+    outbox.insert(service, "cake");
+    service.commit();
+    OutboxTable other = new OutboxTable("outbox", Duration.ofMillis(20));
+    List<String> sent = new ArrayList<>();
+
+    outbox.relay(
+        connect(),
+        (hanging, unsent) -> {
+          other.relay(connect(), (number, payload) -> sent.add(payload));
+          other.relay(connect(), (number, payload) -> sent.add(payload));
+        });
+
+    assertThat(sent).containsExactly("tea", "cake");
+  }
+
+  @Test
+  void an_interrupt_ends_the_wait_for_another_relay() throws SQLException {
+    Connection service = transaction();
+    outbox.insert(service, "tea");
+    service.commit();
+    Connection other = connect();
+    OutboxTable.Transport<SQLException> meanwhile =
+        (hanging, unsent) -> {
+          Thread.currentThread().interrupt();
+          boolean hasSent = outbox.relay(other, (number, payload) -> {});
+          assertThat(Thread.interrupted()).isTrue();
+          assertThat(hasSent).isFalse();
+        };
+
+    assertThat(outbox.relay(connect(), meanwhile)).isTrue();
   }
 
   @Test

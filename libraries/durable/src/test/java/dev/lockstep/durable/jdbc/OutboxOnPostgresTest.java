@@ -1,0 +1,84 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.DurableFixture.execute;
+import static dev.lockstep.durable.jdbc.DurableFixture.text;
+import static dev.lockstep.durable.jdbc.MessageTables.INBOX;
+import static dev.lockstep.durable.jdbc.MessageTables.OUTBOX;
+import static dev.lockstep.durable.jdbc.MessageTables.effects;
+import static dev.lockstep.durable.jdbc.MessageTables.order;
+import static dev.lockstep.durable.jdbc.MessageTables.receive;
+import static dev.lockstep.durable.jdbc.MessageTables.transaction;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.lockstep.parts.OutboxTable;
+import dev.lockstep.waiting.Waiting;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the outbox and the inbox with asynchronous commits, and behind PgBouncer. */
+@Tag("ci")
+@Isolated("it crashes the server")
+class OutboxOnPostgresTest extends OnPostgres {
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sent", "confirmed", "confirmed as a duplicate"})
+  void a_message_survives_a_crash_once_it_is(String event) throws Exception {
+    MessageTables.create(fixture.url);
+    String lazy = fixture.url + "&options=-c%20synchronous_commit=off";
+    fixture.execute("ALTER SYSTEM SET wal_writer_delay = '10s'", "SELECT pg_reload_conf()");
+    Waiting.until(() -> fixture.text("SHOW wal_writer_delay").equals("10s"));
+    // The reset takes effect when the server restarts.
+    fixture.execute("ALTER SYSTEM RESET wal_writer_delay");
+    try (Connection service = transaction(lazy);
+        Connection relay = DriverManager.getConnection(lazy)) {
+      switch (event) {
+        case "sent" -> {
+          order(service, 1);
+          assertThat(OUTBOX.relay(relay, (number, payload) -> {})).isTrue();
+        }
+        case "confirmed" -> assertThat(receive(service, 1)).isTrue();
+        default -> {
+          execute(relay, "INSERT INTO effect VALUES (1)", "INSERT INTO inbox VALUES ('shop', 1)");
+          assertThat(receive(service, 1)).isFalse();
+        }
+      }
+      assertThat(text(relay, "SHOW synchronous_commit")).isEqualTo("off");
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> INBOX.applyInTransaction(service, "shop", 2, () -> {}))
+          .withMessageContaining("synchronous_commit is off");
+    }
+
+    Postgres.server().orElseThrow().crash();
+
+    assertThat(effects(fixture.url)).containsExactly(1L);
+  }
+
+  @Test
+  @Tag("long")
+  void a_relay_behind_pgbouncer_leaves_no_lock(@TempDir Path folder) throws Exception {
+    MessageTables.create(fixture.url);
+    fixture.execute("INSERT INTO outbox (payload) VALUES ('1')");
+    String locks = "SELECT COUNT(*) FROM pg_locks WHERE classid = 'outbox'::regclass";
+    try (PgBouncer bouncer = new PgBouncer(folder, fixture.text("SELECT current_schema()"));
+        Connection relay = DriverManager.getConnection(bouncer.url() + "&prepareThreshold=0")) {
+      OutboxTable.Transport<SQLException> transport =
+          (number, payload) -> {
+            assertThat(relay.getAutoCommit()).isFalse();
+            assertThat(fixture.text(locks)).isEqualTo("1");
+          };
+
+      assertThat(OUTBOX.relay(relay, transport)).isTrue();
+      assertThat(OUTBOX.relay(relay, transport)).isFalse();
+      assertThat(fixture.text(locks)).isEqualTo("0");
+    }
+  }
+}

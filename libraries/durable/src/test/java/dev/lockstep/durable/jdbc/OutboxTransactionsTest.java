@@ -1,0 +1,235 @@
+package dev.lockstep.durable.jdbc;
+
+import static dev.lockstep.durable.jdbc.DurableFixture.execute;
+import static dev.lockstep.durable.jdbc.DurableFixture.text;
+import static dev.lockstep.durable.jdbc.MessageTables.INBOX;
+import static dev.lockstep.durable.jdbc.MessageTables.OUTBOX;
+import static dev.lockstep.durable.jdbc.MessageTables.addEffect;
+import static dev.lockstep.durable.jdbc.MessageTables.effects;
+import static dev.lockstep.durable.jdbc.MessageTables.numbers;
+import static dev.lockstep.durable.jdbc.MessageTables.order;
+import static dev.lockstep.durable.jdbc.MessageTables.receive;
+import static dev.lockstep.durable.jdbc.MessageTables.transaction;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.parts.OutboxTable;
+import dev.lockstep.waiting.Waiting;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+
+/** Tests the outbox and the inbox with HikariCP and Spring, at each isolation level. */
+@Tag("ci")
+@OnEachDatabase.On({Database.SQLITE, Database.POSTGRESQL, Database.H2})
+class OutboxTransactionsTest extends OnEachDatabase {
+
+  private static final String POOLS =
+      """
+      READ_UNCOMMITTED, true
+      READ_UNCOMMITTED, false
+      READ_COMMITTED, true
+      READ_COMMITTED, false
+      REPEATABLE_READ, true
+      REPEATABLE_READ, false
+      SERIALIZABLE, true
+      SERIALIZABLE, false
+      """;
+
+  @BeforeEach
+  void createTables() throws SQLException {
+    MessageTables.create(fixture.url);
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = POOLS)
+  void only_spring_ends_its_transaction(String level, boolean autoCommit) throws SQLException {
+    DataSource pool = pool(level, autoCommit);
+    var manager = new DataSourceTransactionManager(pool);
+    for (boolean commits : List.of(false, true)) {
+      var status = manager.getTransaction(null);
+      try (Connection proxy = new TransactionAwareDataSourceProxy(pool).getConnection()) {
+        int isolation = proxy.getTransactionIsolation();
+        for (Connection connection : List.of(proxy, DataSourceUtils.getConnection(pool))) {
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> receive(connection, 9))
+              .withMessageContaining("applyInTransaction");
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> OUTBOX.relay(connection, (number, payload) -> {}));
+        }
+        OUTBOX.insert(proxy, "1");
+        assertThatThrownBy(
+                () -> INBOX.applyInTransaction(proxy, "shop", 1, () -> execute(proxy, "nonsense")))
+            .isInstanceOf(SQLException.class);
+        assertThat(INBOX.applyInTransaction(proxy, "shop", 1, () -> addEffect(proxy, 1))).isTrue();
+        assertThat(INBOX.applyInTransaction(proxy, "shop", 1, () -> addEffect(proxy, 1))).isFalse();
+        assertThat(proxy.getTransactionIsolation()).isEqualTo(isolation);
+      } finally {
+        if (commits) {
+          manager.commit(status);
+        } else {
+          manager.rollback(status);
+        }
+      }
+
+      assertThat(effects(fixture.url))
+          .hasSize(commits ? 1 : 0)
+          .isEqualTo(numbers(fixture.url, "SELECT payload FROM outbox"))
+          .isEqualTo(numbers(fixture.url, "SELECT number FROM inbox"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(textBlock = POOLS)
+  void uncommitted_changes_are_left_to_the_caller(String level, boolean autoCommit)
+      throws SQLException {
+    try (Connection connection = pool(level, autoCommit).getConnection()) {
+      connection.setAutoCommit(false);
+      assertThat(text(connection, "SELECT COUNT(*) FROM effect")).isEqualTo("0");
+      assertThat(receive(connection, 1)).isTrue();
+
+      addEffect(connection, 7);
+      assertThatIllegalArgumentException().isThrownBy(() -> receive(connection, 2));
+      connection.rollback();
+      addEffect(connection, 8);
+      assertThatIllegalArgumentException().isThrownBy(() -> receive(connection, 1));
+      connection.commit();
+    }
+
+    assertThat(effects(fixture.url)).containsExactly(1L, 8L);
+  }
+
+  @Test
+  void a_relay_refuses_a_transaction_that_a_statement_began() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(fixture.url)) {
+      execute(connection, "BEGIN", "INSERT INTO outbox (payload) VALUES ('uncommitted')");
+
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> OUTBOX.relay(connection, (number, payload) -> {}));
+    }
+  }
+
+  /** Without {@code unwrap}, a relay on PostgreSQL locks as it does behind PgBouncer. */
+  @ParameterizedTest
+  @CsvSource({
+    "READ_COMMITTED, true",
+    "REPEATABLE_READ, true",
+    "SERIALIZABLE, true",
+    "SERIALIZABLE, false"
+  })
+  void three_relays_send_each_message_once_and_in_order(String level, boolean unwraps)
+      throws Exception {
+    List<Long> all = LongStream.rangeClosed(1, 20).boxed().toList();
+    try (Connection service = transaction(fixture.url)) {
+      for (long n : all) {
+        order(service, n);
+      }
+    }
+    DataSource pool = pool(level, true);
+    List<Long> sent = new CopyOnWriteArrayList<>();
+    OutboxTable.Transport<InterruptedException> slow =
+        (number, payload) -> {
+          Waiting.injectDelay(Duration.ofMillis(2));
+          sent.add(number);
+        };
+
+    inThreeThreads(
+        () -> {
+          try (Connection relay =
+              JdbcProxies.intercepting(
+                  Connection.class,
+                  pool.getConnection(),
+                  (method, original) ->
+                      method.equals("unwrap") && !unwraps ? null : original.call())) {
+            int isolation = relay.getTransactionIsolation();
+            while (OUTBOX.relay(relay, slow)) {
+              assertThat(relay.getTransactionIsolation()).isEqualTo(isolation);
+            }
+            assertThat(sent).isEqualTo(all);
+          }
+          return true;
+        });
+  }
+
+  @Test
+  void the_transport_may_use_the_connection_and_other_writers_do_not_wait() throws SQLException {
+    try (Connection service = transaction(fixture.url);
+        Connection relay = DriverManager.getConnection(fixture.url)) {
+      order(service, 1);
+      OutboxTable.Transport<SQLException> failing =
+          (number, payload) -> {
+            addEffect(relay, 2);
+            order(service, 3);
+            execute(relay, "nonsense");
+          };
+
+      assertThatThrownBy(() -> OUTBOX.relay(relay, failing)).isInstanceOf(SQLException.class);
+
+      assertThat(effects(fixture.url)).containsExactly(1L, 2L, 3L);
+      assertThat(OUTBOX.relay(relay, (number, payload) -> assertThat(number).isOne())).isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE"})
+  void concurrent_duplicates_and_conflicts_take_effect_once(String level) throws Exception {
+    fixture.execute("INSERT INTO effect VALUES (0)");
+    DataSource pool = pool(level, false);
+    AtomicInteger deliveries = new AtomicInteger();
+
+    inThreeThreads(
+        () -> {
+          for (int i = 0; i < 20; i++) {
+            try (Connection receiver = pool.getConnection()) {
+              INBOX.apply(
+                  receiver,
+                  "shop",
+                  deliveries.getAndIncrement() / 2,
+                  () -> execute(receiver, "UPDATE effect SET n = n + 1"));
+            }
+          }
+          return true;
+        });
+
+    assertThat(effects(fixture.url)).containsExactly(30L);
+  }
+
+  private DataSource pool(String level, boolean autoCommit) {
+    return fixture.hikari(
+        fixture.url.replace("synchronous=NORMAL", "synchronous=FULL&journal_mode=WAL"),
+        config -> {
+          config.setTransactionIsolation("TRANSACTION_" + level);
+          config.setAutoCommit(autoCommit);
+          config.setMinimumIdle(0);
+        });
+  }
+
+  private static void inThreeThreads(Callable<Boolean> work) throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (Future<Boolean> result : threads.invokeAll(Collections.nCopies(3, work))) {
+        result.get();
+      }
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.parts.internal.sql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+/**
+ * Writes, syncs and compacts an embedded H2 file through the public methods of {@code MVStore}.
+ * Unlike {@code CHECKPOINT}, these need no admin rights, and wait for H2's background writes.
+ *
+ * <p>Each write adds a chunk to the file. H2 keeps an obsolete chunk for 45 seconds, in case its
+ * successor has not reached the disk. Directly after a sync, that precaution is unnecessary.
+ */
+final class H2Store {
+
+  private static final int CHUNKS_PER_COMPACTION = 128;
+
+  /** Recovery starts at the chunk in the file header, which may be up to 21 versions old. */
+  private static final int KEPT_VERSIONS = 32;
+
+  private static final int FILL_PERCENT = 50;
+  private static final int MAX_MOVED_BYTES = 2 << 20;
+
+  /** The version of each open store at its last compaction. */
+  private static final Map<Object, Long> COMPACTED_AT =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  private H2Store() {}
+
+  /** Syncs all visible commits, or returns false if the store is not accessible in this process. */
+  static boolean syncIfEmbedded(Connection connection) throws SQLException {
+    Object session =
+        OptionalApi.driverProperty(connection, "org.h2.jdbc.JdbcConnection", "getSession");
+    if (session == null || !session.getClass().getName().equals("org.h2.engine.SessionLocal")) {
+      return false;
+    }
+    // H2 closes the file if a thread is interrupted while it writes.
+    Executor newThread = task -> Thread.ofPlatform().name("H2 sync").daemon().start(task);
+    try {
+      CompletableFuture.runAsync(() -> sync(session), newThread).join();
+      return true;
+    } catch (CompletionException e) {
+      throw new SQLException("the H2 file cannot be written: " + e.getCause(), e.getCause());
+    }
+  }
+
+  private static void sync(Object session) {
+    Object store = call(call(call(session, "getDatabase"), "getStore"), "getMvStore");
+    call(store, "commit");
+    Runnable whileNobodyWrites =
+        () -> {
+          call(store, "sync");
+          compactIfDue(store);
+        };
+    call(store, "executeFilestoreOperation", whileNobodyWrites);
+  }
+
+  private static void compactIfDue(Object store) {
+    long version = (Long) call(store, "getCurrentVersion");
+    if (version - COMPACTED_AT.getOrDefault(store, 0L) < CHUNKS_PER_COMPACTION) {
+      return;
+    }
+    COMPACTED_AT.put(store, version);
+    Object retentionMillis = call(store, "getRetentionTime");
+    int versions = ((Number) call(store, "getVersionsToKeep")).intValue();
+    try {
+      call(store, "setRetentionTime", 0);
+      call(store, "setVersionsToKeep", Math.max(versions, KEPT_VERSIONS));
+      call(call(store, "getFileStore"), "dropUnusedChunks");
+      call(store, "compact", FILL_PERCENT, MAX_MOVED_BYTES);
+    } catch (CompletionException e) {
+      // H2 would close the file if this method threw.
+      SqlSession.warnOnce(
+          "the H2 file cannot be compacted, which needs H2 2.2 or later: " + e.getCause());
+    } finally {
+      call(store, "setRetentionTime", retentionMillis);
+      call(store, "setVersionsToKeep", versions);
+    }
+  }
+
+  private static Object call(Object target, String method, Object... arguments) {
+    Class<?>[] types =
+        Arrays.stream(arguments)
+            .map(argument -> argument instanceof Runnable ? Runnable.class : int.class)
+            .toArray(Class<?>[]::new);
+    try {
+      return target.getClass().getMethod(method, types).invoke(target, arguments);
+    } catch (ReflectiveOperationException e) {
+      throw new CompletionException(Objects.requireNonNullElse(e.getCause(), e));
+    }
+  }
+}

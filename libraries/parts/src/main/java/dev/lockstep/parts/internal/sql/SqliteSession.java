@@ -1,0 +1,307 @@
+package dev.lockstep.parts.internal.sql;
+
+import dev.lockstep.parts.internal.ForcibleFile;
+import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A session with SQLite, through {@code org.xerial:sqlite-jdbc}. */
+final class SqliteSession extends SqlSession {
+
+  private static final int SQLITE_ERROR = 1;
+  private static final int SQLITE_BUSY = 5;
+  private static final int SYNCHRONOUS_NORMAL = 1;
+  private static final int SYNCHRONOUS_FULL = 2;
+  private static final int SYNCHRONOUS_EXTRA = 3;
+
+  /** The main database or an attached one. The file is empty unless the database is persistent. */
+  private record Schema(String name, String file) {
+    String quoted() {
+      return '"' + name.replace("\"", "\"\"") + '"';
+    }
+  }
+
+  SqliteSession(Connection connection) {
+    super(connection);
+  }
+
+  @Override
+  public String firstRowOnly() {
+    return "LIMIT 1";
+  }
+
+  @Override
+  boolean isBusy(SQLException failure) {
+    return failure.getErrorCode() == SQLITE_BUSY;
+  }
+
+  @Override
+  public boolean hasChanges() throws SQLException {
+    if (beginIfNone()) {
+      if (connection.getAutoCommit()) {
+        update("ROLLBACK");
+      }
+      return false;
+    }
+    for (Schema schema : schemas()) {
+      if (hasChangedPages(schema)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Asks for another journal mode, because the driver does not expose the state of a transaction.
+   * SQLite ignores the request if and only if the transaction has changed a page ({@code
+   * sqlite3PagerOkToChangeJournalMode}). Otherwise it refuses to leave WAL mode with an error, or
+   * changes one of the other modes, which apply only to this connection.
+   */
+  private boolean hasChangedPages(Schema schema) throws SQLException {
+    String mode = pragma(schema, "journal_mode");
+    String other =
+        switch (mode) {
+          case "memory" -> "off";
+          case "off" -> "memory";
+          case "truncate" -> "persist";
+          default -> "truncate";
+        };
+    try {
+      if (pragma(schema, "journal_mode = " + other).equals(mode)) {
+        return true;
+      }
+    } catch (SQLException e) {
+      if (mode.equals("wal") && e.getErrorCode() == SQLITE_ERROR) {
+        return false;
+      }
+      throw e;
+    }
+    pragma(schema, "journal_mode = " + mode);
+    return false;
+  }
+
+  /**
+   * Begins a transaction, and returns false if there already is one. After an error such as a full
+   * disk, SQLite rolls back by itself. The driver does not notice that, and from then on each
+   * statement would commit separately.
+   */
+  private boolean beginIfNone() throws SQLException {
+    try {
+      update("BEGIN");
+      return true;
+    } catch (SQLException e) {
+      if (e.getErrorCode() == SQLITE_ERROR) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public void rollback() throws SQLException {
+    beginIfNone();
+    endTransaction(/* commits= */ false);
+  }
+
+  @Override
+  public void commitDurably() throws SQLException {
+    endTransaction(/* commits= */ true);
+    syncCommits();
+  }
+
+  /**
+   * With {@code transaction_mode=IMMEDIATE}, the driver takes the write lock for its next
+   * transaction at once. A timeout there does not mean that this transaction has failed.
+   */
+  private void endTransaction(boolean commits) throws SQLException {
+    try {
+      if (commits) {
+        connection.commit();
+      } else {
+        connection.rollback();
+      }
+    } catch (SQLException e) {
+      // A commit that is itself busy leaves its transaction open.
+      if (!isBusy(e) || !beginIfNone()) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public Savepoint savepoint() throws SQLException {
+    requireTransaction();
+    return super.savepoint();
+  }
+
+  private void requireTransaction() throws SQLException {
+    if (beginIfNone()) {
+      throw new SQLException(
+          "SQLite has rolled back this connection's transaction after an error, such as a full"
+              + " disk, and has committed each later statement separately. Close a connection"
+              + " whose rollback() throws");
+    }
+  }
+
+  @Override
+  public int updateInTransaction(String sql, Object... parameters) throws SQLException {
+    requireTransaction();
+    Backoff backoff = new Backoff(Backoff.MAX_BUSY_WAIT);
+    while (true) {
+      try {
+        return update(sql, parameters);
+      } catch (SQLException e) {
+        if (!isBusy(e) || !canWaitInTransaction(e) || !backoff.pause()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Waiting cannot renew a stale snapshot. Without WAL, the writer may be waiting for us. */
+  private boolean canWaitInTransaction(SQLException busy) throws SQLException {
+    return !String.valueOf(busy.getMessage()).startsWith("[SQLITE_BUSY_SNAPSHOT]")
+        && "wal".equals(query("PRAGMA journal_mode"));
+  }
+
+  @Override
+  public boolean insertIfAbsent(String sql, String sender, long number) throws SQLException {
+    return updateInTransaction(sql + " ON CONFLICT (sender, number) DO NOTHING", sender, number) > 0;
+  }
+
+  @Override
+  public void requireRecoverable() throws SQLException {
+    requireSynchronous(SYNCHRONOUS_NORMAL, SYNCHRONOUS_NORMAL);
+  }
+
+  @Override
+  public void requireDurableCommit() throws SQLException {
+    requireSynchronous(SYNCHRONOUS_FULL, SYNCHRONOUS_EXTRA);
+  }
+
+  /** Only the level EXTRA syncs the deletion of the journal, which is the commit in that mode. */
+  private void requireSynchronous(int minLevel, int minLevelInDeleteMode) throws SQLException {
+    for (Schema schema : persistentSchemas()) {
+      String mode = pragma(schema, "journal_mode");
+      int level = Integer.parseInt(pragma(schema, "synchronous"));
+      if (mode.equals("off")
+          || mode.equals("memory")
+          || level < (mode.equals("delete") ? minLevelInDeleteMode : minLevel)) {
+        throw new IllegalArgumentException(
+            ("a power cut could lose commits in %s, which has journal_mode=%s and synchronous=%s:"
+                    + " add ?journal_mode=WAL&synchronous=FULL to the URL")
+                .formatted(schema.file(), mode, level));
+      }
+    }
+  }
+
+  @Override
+  public void makeDurable(String table, long number) throws SQLException {
+    requireRecoverable();
+    Schema schema = schemaOf(table);
+    String sequence = "SELECT 1 FROM " + schema.quoted() + ".sqlite_sequence WHERE lower(name) = ?";
+    if (!hasTable(schema, "sqlite_sequence")
+        || query(sequence, simpleName(table)) == null) {
+      throw new SQLException(
+          "SQLite would reuse the numbers of deleted messages in "
+              + table
+              + ", and the inbox would drop the new messages: declare the column as number INTEGER"
+              + " PRIMARY KEY AUTOINCREMENT");
+    }
+    syncCommits();
+  }
+
+  /**
+   * Adds the sync that {@code synchronous=NORMAL} omits, or that a killed writer did not reach. It
+   * must not open the database file itself, because closing that would release SQLite's locks.
+   */
+  @Override
+  void syncCommits() throws SQLException {
+    for (Schema schema : persistentSchemas()) {
+      try {
+        if (!forceIfExists(schema.file() + "-wal")) {
+          forceIfExists(schema.file() + "-journal");
+          ForcibleFile.forceFolder(Objects.requireNonNull(Path.of(schema.file()).getParent()));
+        }
+      } catch (IOException e) {
+        throw new SQLException("the commits in " + schema.file() + " cannot be synced: " + e, e);
+      }
+    }
+  }
+
+  private static boolean forceIfExists(String file) throws IOException {
+    try (var channel = AsynchronousFileChannel.open(Path.of(file), StandardOpenOption.WRITE)) {
+      channel.force(true);
+      return true;
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  /** Uses a file lock, because SQLite's only lock would stop all writers during the send. */
+  @Override
+  public @Nullable MessageLock tryLock(String table, long number) throws SQLException {
+    String database = schemaOf(table).file();
+    if (!database.isEmpty()) {
+      Path file = Path.of(database + "-" + simpleName(table) + ".lock");
+      try {
+        return LocalLocks.tryLockInFile(file, number);
+      } catch (IOException e) {
+        warnOnce("relays in other processes may repeat messages: cannot lock " + file + ": " + e);
+      }
+    }
+    return super.tryLock(table, number);
+  }
+
+  private Schema schemaOf(String table) throws SQLException {
+    int dot = table.indexOf('.');
+    for (Schema schema : schemas()) {
+      if (dot < 0
+          ? hasTable(schema, simpleName(table))
+          : schema.name().equalsIgnoreCase(table.substring(0, dot))) {
+        return schema;
+      }
+    }
+    throw new SQLException("there is no table " + table);
+  }
+
+  private boolean hasTable(Schema schema, String name) throws SQLException {
+    String sql = "SELECT 1 FROM " + schema.quoted() + ".sqlite_master WHERE lower(name) = ?";
+    return query(sql, name) != null;
+  }
+
+  private static String simpleName(String table) {
+    return table.substring(table.indexOf('.') + 1).toLowerCase(Locale.ROOT);
+  }
+
+  private List<Schema> persistentSchemas() throws SQLException {
+    return schemas().stream().filter(schema -> !schema.file().isEmpty()).toList();
+  }
+
+  private List<Schema> schemas() throws SQLException {
+    List<Schema> schemas = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("PRAGMA database_list")) {
+      while (rows.next()) {
+        schemas.add(new Schema(rows.getString("name"), rows.getString("file")));
+      }
+    }
+    return schemas;
+  }
+
+  private String pragma(Schema schema, String request) throws SQLException {
+    return String.valueOf(query("PRAGMA " + schema.quoted() + "." + request));
+  }
+}
