@@ -161,6 +161,10 @@
       <version>${journalio.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
+    <dependency>
       <!-- H2 is also the database of the outbox benchmark. -->
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>

@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -64,6 +65,7 @@ public final class WriteTables {
     all.put("cluster", () -> ClusterRouting.measure(folder));
     all.put("durable", () -> TemporaryPostgres.with(folder, DbosComparison::measure));
     all.put("durable-costs", () -> TemporaryPostgres.with(folder, DurableCosts::measure));
+    all.put("durable-sqlite", () -> SqliteComparison.measure(folder, Duration.ofMillis(1500)));
     all.put("raft-core", CallTables::raftCore);
     all.put("raft-service", () -> RaftServiceComparison.measure(folder));
     all.put("raft-service-costs", () -> RaftServiceTables.costs(folder));

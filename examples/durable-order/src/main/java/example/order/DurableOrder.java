@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
+import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.h2.tools.Server;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An example of durable execution: an order is paid, shipped and delivered, while the worker
  * processes that run it are killed with SIGKILL. Run it with {@code examples/durable-order/run};
- * the arguments are seeds.
+ * the arguments are seeds, which {@code --folder FOLDER} may precede.
  */
 public final class DurableOrder {
 
@@ -108,8 +109,15 @@ public final class DurableOrder {
     }
   }
 
-  private static DurableBuilder builder(String url, Services services) {
-    return Durable.on(JdbcConnectionPool.create(url, "", ""))
+  /** Opens the database, whose location is an SQLite file or the URL of an H2 server. */
+  private static DataSource open(String location) {
+    return location.startsWith("jdbc:h2:")
+        ? JdbcConnectionPool.create(location, "", "")
+        : Durable.sqlite(Path.of(location));
+  }
+
+  private static DurableBuilder builder(String location, Services services) {
+    return Durable.on(open(location))
         .lease(Duration.ofSeconds(1))
         .polling(Duration.ofMillis(200))
         .recording()
@@ -119,9 +127,9 @@ public final class DurableOrder {
 
   // Runs a worker process, which executes the program.
 
-  private static void runAsWorker(String url, Path effects) throws IOException {
+  private static void runAsWorker(String location, Path effects) throws IOException {
     Semaphore goOn = new Semaphore(0);
-    try (Durable durable = builder(url, new Services(effects, goOn)).name("clerk").start();
+    try (Durable durable = builder(location, new Services(effects, goOn)).name("clerk").start();
         BufferedReader input =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
       System.out.println("here is " + durable.name());
@@ -133,8 +141,8 @@ public final class DurableOrder {
 
   // The rest of this class is the parent process, which starts and kills the workers.
 
-  /** Creates a database whose file stays consistent if the server crashes, and returns its URL. */
-  private static String createDatabase(Server server) throws SQLException {
+  /** Keeps the H2 file consistent if its server crashes, and returns its URL. */
+  private static String protectH2File(Server server) throws SQLException {
     String url = "jdbc:h2:tcp://localhost:" + server.getPort() + "/./orders;DB_CLOSE_DELAY=-1";
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
@@ -149,24 +157,29 @@ public final class DurableOrder {
   static Receipt run(long seed, Path folder)
       throws IOException, SQLException, InterruptedException {
     Files.createDirectories(folder);
+    if (!Files.exists(folder.resolve("orders.mv.db"))) {
+      return runOrder(folder.resolve("orders.db").toString(), seed, folder);
+    }
+    // An earlier version of this example has left an H2 file. A new database would not know its
+    // order.
     Server server =
         Server.createTcpServer("-tcpPort", "0", "-ifNotExists", "-baseDir", folder.toString())
             .start();
     try {
-      return runOrder(createDatabase(server), seed, folder);
+      return runOrder(protectH2File(server), seed, folder);
     } finally {
       server.stop();
     }
   }
 
-  private static Receipt runOrder(String url, long seed, Path folder)
+  private static Receipt runOrder(String location, long seed, Path folder)
       throws IOException, InterruptedException {
     Path effects = folder.resolve("effects.txt");
     Path log = folder.resolve("order.ndjson");
     System.out.println("seed " + seed);
     SplittableRandom random = new SplittableRandom(seed);
     try (Durable durable =
-        builder(url, new Services(effects, new Semaphore(0))).concurrency(0).start()) {
+        builder(location, new Services(effects, new Semaphore(0))).concurrency(0).start()) {
       Handle<Receipt> handle = durable.run(ID, "order", ORDER, WEEK);
       List<String> worker =
           List.of(
@@ -174,11 +187,12 @@ public final class DurableOrder {
               // A worker lives for about a second, so a cheaper JIT compiler pays off.
               "-XX:TieredStopAtLevel=1",
               "-XX:+UseSerialGC",
+              "--enable-native-access=ALL-UNNAMED",
               "-cp",
               System.getProperty("java.class.path"),
               DurableOrder.class.getName(),
               "worker",
-              url,
+              location,
               effects.toString());
       int kills = 0;
       boolean isLast = false;
@@ -197,6 +211,7 @@ public final class DurableOrder {
             "  %s: asked for %d times, done %d time%n",
             service, count(lines, "asked  " + service), count(lines, "effect " + service));
       }
+      Files.deleteIfExists(log);
       durable.writeLog(ID, log);
       System.out.println("  log " + log);
       return receipt;
@@ -266,7 +281,8 @@ public final class DurableOrder {
       return;
     }
     List<Long> seeds = new ArrayList<>();
-    for (String argument : arguments) {
+    boolean hasFolder = arguments.length >= 2 && arguments[0].equals("--folder");
+    for (String argument : List.of(arguments).subList(hasFolder ? 2 : 0, arguments.length)) {
       try {
         seeds.add(Long.parseLong(argument));
       } catch (NumberFormatException e) {
@@ -278,7 +294,10 @@ public final class DurableOrder {
       SplittableRandom random = new SplittableRandom();
       seeds.addAll(List.of(random.nextLong(1_000_000), random.nextLong(1_000_000)));
     }
-    Path folder = Files.createTempDirectory("durable-order");
+    Path folder =
+        hasFolder
+            ? Path.of(arguments[1]).toAbsolutePath()
+            : Files.createTempDirectory("durable-order");
     List<Receipt> receipts = new ArrayList<>();
     for (long seed : seeds) {
       receipts.add(run(seed, folder.resolve("seed-" + seed)));

@@ -14,6 +14,7 @@ import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.TreeMap;
@@ -28,10 +29,15 @@ class DurableOrderTest {
   @Test
   void kills_do_not_change_the_receipt_and_each_effect_happens_once(@TempDir Path folder)
       throws IOException, SQLException, InterruptedException, SpecException {
+    DriverManager.getConnection("jdbc:h2:" + folder.resolve("8/orders")).close();
+
     DurableOrder.Receipt one = DurableOrder.run(7, folder.resolve("7"));
     DurableOrder.Receipt other = DurableOrder.run(8, folder.resolve("8"));
 
     assertThat(one).isEqualTo(other);
+    assertThat(DurableOrder.run(8, folder.resolve("8"))).isEqualTo(other);
+    assertThat(folder.resolve("7/orders.db")).exists();
+    assertThat(folder.resolve("8/orders.db")).as("an existing H2 file stays in use").doesNotExist();
     for (String seed : List.of("7", "8")) {
       List<String> lines = Files.readAllLines(folder.resolve(seed).resolve("effects.txt"));
       assertThat(lines.stream().filter(line -> line.startsWith("effect")))

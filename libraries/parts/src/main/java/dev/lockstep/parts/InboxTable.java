@@ -16,7 +16,8 @@ import java.sql.Savepoint;
  * CREATE TABLE inbox (sender VARCHAR, number BIGINT, PRIMARY KEY (sender, number))
  * }</pre>
  *
- * <p>The application may delete a row once no duplicate of its message can arrive any more. PostgreSQL, SQLite and H2 are supported.
+ * <p>The application may delete a row once no duplicate of its message can arrive any more.
+ * PostgreSQL, SQLite and H2 are supported.
  *
  * <p>This class is thread-safe. Each thread must use its own connection.
  *
@@ -89,7 +90,8 @@ public final class InboxTable {
   /**
    * Adds the effect of a message and its inbox row to the caller's transaction, unless the message
    * is a duplicate. This method never ends the transaction. Acknowledge the message, even a
-   * duplicate, only after you have committed. If this method throws, it has undone only its own changes and those of the effect.
+   * duplicate, only after you have committed. If this method throws, it has undone only its own
+   * changes and those of the effect.
    *
    * <p>An H2 file must have {@code WRITE_DELAY=0}, or else a crash can lose your commit.
    *

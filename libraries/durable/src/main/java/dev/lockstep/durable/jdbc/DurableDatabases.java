@@ -39,12 +39,12 @@ public final class DurableDatabases {
     JdbcStore source = new JdbcStore(new ConnectionSource(from, LEASE), null);
     JdbcStore target = new JdbcStore(new ConnectionSource(to, LEASE), null);
     try {
-    requireTables(source);
-    source.read(DurableDatabases::requireNoLease);
-    target.open(/* create= */ true);
-    target.read(DurableDatabases::requireEmpty);
-    source.open(/* create= */ true);
-    return target.alter(tables -> copy(source, tables));
+      requireTables(source);
+      source.read(DurableDatabases::requireNoLease);
+      target.open(/* create= */ true);
+      target.read(DurableDatabases::requireEmpty);
+      source.open(/* create= */ true);
+      return target.alter(tables -> copy(source, tables));
     } finally {
       source.connections().close();
       target.connections().close();

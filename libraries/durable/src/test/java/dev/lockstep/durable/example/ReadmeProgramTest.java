@@ -80,8 +80,9 @@ class ReadmeProgramTest {
     String manual =
         Files.readString(Path.of("../..", "docs", "how-to", "run-durable-executions.md"));
     int before = manual.lastIndexOf("```java", manual.indexOf("public class " + name));
-    Path source =
-        Files.writeString(folder.resolve(name + ".java"), block(manual.substring(before)));
+    String inFolder = "Path.of(\"" + folder.toString().replace("\\", "\\\\") + "\", ";
+    String program = block(manual.substring(before)).replace("Path.of(", inFolder);
+    Path source = Files.writeString(folder.resolve(name + ".java"), program);
     PrintStream console = System.out;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     try (URLClassLoader loader = compiled(source)) {

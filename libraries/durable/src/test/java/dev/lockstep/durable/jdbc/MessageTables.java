@@ -31,7 +31,9 @@ final class MessageTables {
     try (Connection connection = DriverManager.getConnection(url)) {
       execute(
           connection,
-          "CREATE TABLE outbox (number " + number + ", payload VARCHAR NOT NULL, arrived TIMESTAMP)",
+          "CREATE TABLE outbox (number "
+              + number
+              + ", payload VARCHAR NOT NULL, arrived TIMESTAMP)",
           "CREATE TABLE inbox (sender VARCHAR, number BIGINT, PRIMARY KEY (sender, number))",
           "CREATE TABLE effect (n BIGINT)");
     }

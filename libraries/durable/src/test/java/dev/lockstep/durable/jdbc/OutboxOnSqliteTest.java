@@ -64,7 +64,8 @@ class OutboxOnSqliteTest {
     try (Connection receiver = transaction(url)) {
       execute(receiver, "CREATE TABLE seen (sender, number, PRIMARY KEY (sender, number))");
       InboxTable inbox = new InboxTable("main.seen");
-      assertThatIllegalArgumentException().isThrownBy(() -> inbox.apply(receiver, "a", 1, () -> {}));
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> inbox.apply(receiver, "a", 1, () -> {}));
       receiver.commit();
 
       assertThat(inbox.apply(receiver, "a", 1, () -> {})).isTrue();

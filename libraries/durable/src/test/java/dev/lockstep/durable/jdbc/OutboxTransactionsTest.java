@@ -130,7 +130,7 @@ class OutboxTransactionsTest extends OnEachDatabase {
     }
   }
 
-  /** Without {@code unwrap}, a relay on PostgreSQL locks as it does behind PgBouncer. */
+  /** If the pool hides the driver, a relay on PostgreSQL locks as it does behind PgBouncer. */
   @ParameterizedTest
   @CsvSource({
     "READ_COMMITTED, true",

@@ -54,11 +54,14 @@ class SqliteDiskFaultsTest {
   @ValueSource(strings = {"durable", "wal", "to-wal", "delete", "to-delete"})
   void each_effect_happens_once_although_the_disk_was_often_full(String file) throws Exception {
     Path real = folder.resolve("disk").resolve(file);
-    assertThat(real).as("the trace is complete").hasBinaryContent(trace.afterPowerCut(file, 1, random));
+    assertThat(real)
+        .as("the trace is complete")
+        .hasBinaryContent(trace.afterPowerCut(file, 1, random));
     assertThat(trace.events())
         .anyMatch(event -> event.kind() == DiskTrace.Kind.FULL && event.name().startsWith(file));
 
-    int count = file.equals("durable") ? SqliteDiskWorkload.EXECUTIONS : SqliteDiskWorkload.MESSAGES;
+    int count =
+        file.equals("durable") ? SqliteDiskWorkload.EXECUTIONS : SqliteDiskWorkload.MESSAGES;
     assertThat(effects("jdbc:sqlite:" + real))
         .isEqualTo(LongStream.rangeClosed(1, count).boxed().toList());
   }
@@ -68,13 +71,17 @@ class SqliteDiskFaultsTest {
     for (Cut cut : cuts("started in durable", "ended in durable")) {
       String url = restore("durable", cut);
       List<Long> started = numbers(url, "SELECT id FROM durable_execution");
-      assertThat(started).as("%s", cut).containsAll(cut.before().acknowledged("started in durable"));
+      assertThat(started)
+          .as("%s", cut)
+          .containsAll(cut.before().acknowledged("started in durable"));
       assertThat(cut.before().acknowledged("ended in durable"))
           .as("%s", cut)
-          .isSubsetOf(numbers(url, "SELECT id FROM durable_execution WHERE task_state = 'FULFILLED'"));
+          .isSubsetOf(
+              numbers(url, "SELECT id FROM durable_execution WHERE task_state = 'FULFILLED'"));
 
       try (Durable durable =
-          SqliteDiskWorkload.program(Durable.on(Durable.sqlite(image.resolve("durable")))).start()) {
+          SqliteDiskWorkload.program(Durable.on(Durable.sqlite(image.resolve("durable"))))
+              .start()) {
         for (long n : started) {
           assertThat(durable.<Long>handle(Long.toString(n)).get(TIMEOUT)).isEqualTo(n);
         }

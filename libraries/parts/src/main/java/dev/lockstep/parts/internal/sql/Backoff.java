@@ -40,8 +40,7 @@ public final class Backoff {
   }
 
   /** Repeats a whole transaction while it fails only because of concurrent transactions. */
-  public static <T> T retry(SqlSession session, Attempt<T> attempt)
-      throws SQLException {
+  public static <T> T retry(SqlSession session, Attempt<T> attempt) throws SQLException {
     Backoff backoff = new Backoff(MAX_BUSY_WAIT);
     int conflicts = 0;
     while (true) {

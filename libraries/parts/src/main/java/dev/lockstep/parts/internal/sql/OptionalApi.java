@@ -14,7 +14,9 @@ public final class OptionalApi {
   /** Returns whether Spring has a transaction on this connection in the current thread. */
   public static boolean isInSpringTransaction(Connection connection) throws SQLException {
     Class<?> manager =
-        find(connection, "org.springframework.transaction.support.TransactionSynchronizationManager");
+        find(
+            connection,
+            "org.springframework.transaction.support.TransactionSynchronizationManager");
     Class<?> holder = find(connection, "org.springframework.jdbc.datasource.ConnectionHolder");
     if (manager == null || holder == null) {
       return false;

@@ -178,7 +178,8 @@ final class SqliteSession extends SqlSession {
 
   @Override
   public boolean insertIfAbsent(String sql, String sender, long number) throws SQLException {
-    return updateInTransaction(sql + " ON CONFLICT (sender, number) DO NOTHING", sender, number) > 0;
+    return updateInTransaction(sql + " ON CONFLICT (sender, number) DO NOTHING", sender, number)
+        > 0;
   }
 
   @Override
@@ -212,8 +213,7 @@ final class SqliteSession extends SqlSession {
     requireRecoverable();
     Schema schema = schemaOf(table);
     String sequence = "SELECT 1 FROM " + schema.quoted() + ".sqlite_sequence WHERE lower(name) = ?";
-    if (!hasTable(schema, "sqlite_sequence")
-        || query(sequence, simpleName(table)) == null) {
+    if (!hasTable(schema, "sqlite_sequence") || query(sequence, simpleName(table)) == null) {
       throw new SQLException(
           "SQLite would reuse the numbers of deleted messages in "
               + table
