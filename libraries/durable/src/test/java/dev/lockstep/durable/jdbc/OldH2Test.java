@@ -105,6 +105,20 @@ class OldH2Test {
   }
 
   @Test
+  void the_inbox_writes_an_embedded_file_before_it_confirms() throws Exception {
+    String url = "jdbc:h2:" + directory.resolve("inbox") + ";WRITE_DELAY=600000";
+    try (Connection receiver = driver.connect(url, new Properties())) {
+      execute(receiver, "CREATE TABLE inbox (sender VARCHAR, number BIGINT)");
+      receiver.setAutoCommit(false);
+      MessageTables.INBOX.apply(receiver, "shop", 7, () -> {});
+      Files.copy(directory.resolve("inbox.mv.db"), directory.resolve("crashed.mv.db"));
+    }
+    try (Connection recovered = connect("crashed")) {
+      assertThat(text(recovered, "SELECT number FROM inbox")).isEqualTo("7");
+    }
+  }
+
+  @Test
   void a_lock_timeout_in_the_checkpoint_is_not_mistaken_for_a_rollback() throws Exception {
     try (Connection blocker = connect("bank");
         Durable durable = builder().concurrency(0).onProblem(problem -> {}).start();

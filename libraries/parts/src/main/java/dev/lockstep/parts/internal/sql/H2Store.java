@@ -1,6 +1,7 @@
 package dev.lockstep.parts.internal.sql;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;
@@ -41,18 +42,28 @@ final class H2Store {
     if (session == null || !session.getClass().getName().equals("org.h2.engine.SessionLocal")) {
       return false;
     }
+    DatabaseMetaData driver = connection.getMetaData();
+    boolean isOld = driver.getDriverMajorVersion() * 100 + driver.getDriverMinorVersion() < 202;
     // H2 closes the file if a thread is interrupted while it writes.
     Executor newThread = task -> Thread.ofPlatform().name("H2 sync").daemon().start(task);
     try {
-      CompletableFuture.runAsync(() -> sync(session), newThread).join();
+      CompletableFuture.runAsync(() -> sync(session, isOld), newThread).join();
       return true;
     } catch (CompletionException e) {
       throw new SQLException("the H2 file cannot be written: " + e.getCause(), e.getCause());
     }
   }
 
-  private static void sync(Object session) {
+  private static void sync(Object session, boolean isOld) {
     Object store = call(call(call(session, "getDatabase"), "getStore"), "getMvStore");
+    if (isOld) {
+      // Before version 2.2, only a commit that has something to write waits for earlier writes.
+      // These versions cannot be told to free chunks either.
+      call(store, "setStoreVersion", call(store, "getStoreVersion"));
+      call(store, "commit");
+      call(store, "sync");
+      return;
+    }
     call(store, "commit");
     Runnable whileNobodyWrites =
         () -> {
@@ -77,8 +88,7 @@ final class H2Store {
       call(store, "compact", FILL_PERCENT, MAX_MOVED_BYTES);
     } catch (CompletionException e) {
       // H2 would close the file if this method threw.
-      SqlSession.warnOnce(
-          "the H2 file cannot be compacted, which needs H2 2.2 or later: " + e.getCause());
+      SqlSession.warnOnce("the H2 file cannot be compacted: " + e.getCause());
     } finally {
       call(store, "setRetentionTime", retentionMillis);
       call(store, "setVersionsToKeep", versions);
