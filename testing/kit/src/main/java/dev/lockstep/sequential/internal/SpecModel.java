@@ -128,7 +128,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
    * @throws SpecException if the module does not load, or describes no object
    * @throws HistoryException if it has no action for an operation, or cannot evaluate one
    */
-  public static LinearizabilityReport check(
+  private static LinearizabilityReport check(
       SpecSource source, History history, Budget budget, int threads)
       throws SpecException, HistoryException, IOException, InterruptedException {
     try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-history");

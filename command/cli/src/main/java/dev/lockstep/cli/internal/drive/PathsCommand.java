@@ -10,18 +10,21 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
 import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.WarningPrinter;
+import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.paths.Covering;
 import dev.lockstep.paths.Explorer;
 import dev.lockstep.paths.PathFile;
 import dev.lockstep.paths.StateGraph;
-import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.tlc.internal.sessions.Requirements;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -127,12 +130,10 @@ public final class PathsCommand implements Callable<Integer> {
               output.save(out.get(), () -> PathFile.write(out.get(), model, covering, seed));
         }
       }
-      AssessedVerdict assessment =
-          rule.assess(
-              graph.exhausted().isPresent() ? Verdict.INCONCLUSIVE : Verdict.HOLDS,
-              warnings(model));
+      Outcome outcome = graph.exhausted().isPresent() ? Outcome.INCONCLUSIVE : Outcome.HOLDS;
+      Assessment assessment = Assessment.of(outcome, warnings(model)).strict(rule.isStrict());
       show(model, covering, assessment);
-      return assessment.verdict().exitCode();
+      return Verdicts.of(assessment.outcome()).exitCode();
     }
   }
 
@@ -140,7 +141,7 @@ public final class PathsCommand implements Callable<Integer> {
    * Returns the warnings about a model. For a user's own spec, one of them lists the formulas of
    * the configuration, which this verb does not check.
    */
-  private static List<String> warnings(BoundedModel model) {
+  private static List<Diagnostic> warnings(BoundedModel model) {
     Requirements requirements = Requirements.of(model.spec());
     List<String> formulas =
         Stream.concat(
@@ -148,11 +149,13 @@ public final class PathsCommand implements Callable<Integer> {
                 requirements.unchecked().stream())
             .distinct()
             .toList();
-    List<String> warnings = new ArrayList<>(model.warnings());
+    List<Diagnostic> warnings = new ArrayList<>();
+    model.warnings().forEach(text -> warnings.add(DriveCode.MODEL.with(text)));
     if (!formulas.isEmpty() && !model.isOfCatalog()) {
       warnings.add(
-          ProgramName.substitute("not checked on these paths, so use `lockstep check`: ")
-              + String.join(", ", formulas));
+          DriveCode.UNCHECKED_PROPERTY.with(
+              ProgramName.substitute("not checked on these paths, so use `lockstep check`: ")
+                  + String.join(", ", formulas)));
     }
     return warnings;
   }
@@ -165,7 +168,7 @@ public final class PathsCommand implements Callable<Integer> {
     }
   }
 
-  private void show(BoundedModel model, Covering covering, AssessedVerdict assessment) {
+  private void show(BoundedModel model, Covering covering, Assessment assessment) {
     StateGraph graph = covering.graph();
     if (output.isJson()) {
       ObjectNode document =
@@ -190,10 +193,10 @@ public final class PathsCommand implements Callable<Integer> {
         output.style().strong(model.name())
             + "  %s states, %s steps"
                 .formatted(TextFormats.number(graph.states()), TextFormats.number(graph.edges())));
-    WarningPrinter.print(output, "", assessment.warnings());
+    WarningPrinter.print(output, "", assessment.warningTexts());
     lines(covering).forEach(line -> output.line("  " + line));
     written().ifPresent(file -> output.line("  written to " + file));
-    if (assessment.verdict() == Verdict.INCONCLUSIVE) {
+    if (assessment.outcome() == Outcome.INCONCLUSIVE) {
       output.line("");
       output.line(
           assessment.toText(output.style())
