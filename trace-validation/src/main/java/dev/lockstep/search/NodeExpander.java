@@ -10,6 +10,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.failure.UnboundedQuantifierException;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Steps;
@@ -489,7 +490,7 @@ final class NodeExpander {
             .flatMap(call -> EventOmissionCounter.arguments(call, spec.actions()).stream())
             .distinct()
             .toList();
-    if (message.contains("non-enumerable") && !omitted.isEmpty()) {
+    if (cause instanceof UnboundedQuantifierException && !omitted.isEmpty()) {
       message =
           "%s lacks %s, %s cannot be searched for; log it, or bound its set in the configuration. The spec's error is: %s"
               .formatted(

@@ -32,8 +32,6 @@ final class WalkComparison<M> {
    */
   private static final int MAX_CACHED_BEHAVIOURS = 1_000;
 
-  private static final Optional<String> NOT_TAKEN = Optional.of("the code does not take it");
-
   private final Cluster<M> cluster;
   private final WorldEncoder<M> encoding;
   private final Set<String> actionsWithLatitude;
@@ -90,9 +88,13 @@ final class WalkComparison<M> {
     for (SpecStep step : run.subList(worlds.size() - 1, run.size())) {
       Optional<String> problem;
       try {
+        int before = worlds.size();
         problem = take(step, worlds);
-        if (problem.equals(NOT_TAKEN) && actionsWithLatitude.contains(step.action().name())) {
-          return Optional.empty();
+        if (problem.isEmpty() && worlds.size() == before) {
+          if (actionsWithLatitude.contains(step.action().name())) {
+            return Optional.empty();
+          }
+          problem = Optional.of("the code does not take it");
         }
       } catch (RuntimeException e) {
         problem = Optional.of("the code fails: " + e);
@@ -105,11 +107,14 @@ final class WalkComparison<M> {
     return Optional.empty();
   }
 
-  /** Takes a step and appends the resulting world to {@code worlds}, or returns why that fails. */
+  /**
+   * Takes a step and appends the resulting world to {@code worlds}, or returns how that world
+   * differs from the spec. It does neither if the code does not take the step.
+   */
   private Optional<String> take(SpecStep step, List<World<M>> worlds) {
     ActionCall call = step.action();
     World<M> world = worlds.getLast();
-    Optional<String> problem = NOT_TAKEN;
+    Optional<String> problem = Optional.empty();
     for (Event<M> event : likelyFirst(cluster.events(world), call)) {
       Optional<Transition<M>> transition =
           cluster.apply(world, event).filter(taken -> isCall(taken.action(), call));

@@ -164,6 +164,11 @@ public final class TlcErrors {
     return begins(error, "TLC expected a boolean value, but did not find one.");
   }
 
+  /** Returns whether a quantifier ranges over a set that cannot be enumerated. */
+  public static boolean isUnboundedQuantifier(String error) {
+    return begins(error, "TLC encountered a non-enumerable quantifier bound");
+  }
+
   private static boolean begins(String error, String... beginnings) {
     return Stream.of(beginnings).anyMatch(innermost(error)::startsWith);
   }

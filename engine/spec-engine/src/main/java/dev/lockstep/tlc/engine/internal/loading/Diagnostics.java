@@ -7,9 +7,11 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.failure.UnboundedQuantifierException;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -489,7 +491,7 @@ public final class Diagnostics {
               + " LOCKSTEP_JAVA_OPTS=-Xss1g",
           failure);
     }
-    return withPosition("cannot evaluate " + subject, failure);
+    return classified(withPosition("cannot evaluate " + subject, failure), failure);
   }
 
   /**
@@ -526,7 +528,15 @@ public final class Diagnostics {
         file = resolver.fileOf(position.group(3));
       }
     }
-    return new SpecException(file, line, column, String.valueOf(plain.getMessage()), failure);
+    return classified(
+        new SpecException(file, line, column, String.valueOf(plain.getMessage()), failure),
+        failure);
+  }
+
+  private static SpecException classified(SpecException error, Throwable failure) {
+    return TlcErrors.isUnboundedQuantifier(String.valueOf(failure.getMessage()))
+        ? new UnboundedQuantifierException(error)
+        : error;
   }
 
   public SpecException ofIncompleteState(String subject, TLCState state) {
