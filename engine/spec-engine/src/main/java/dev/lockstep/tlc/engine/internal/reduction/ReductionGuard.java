@@ -138,7 +138,7 @@ public final class ReductionGuard {
         new StateComparison<>(space, hasView, tool.getModelConfig().getCheckDeadlock(), cancelled);
     int usualDepth = analysis.propertiesReadOmittedVariables() ? counts.depth() : Integer.MAX_VALUE;
     ReductionSampler<S> sampler = new ReductionSampler<>(space, comparison, hasView, usualDepth);
-    sampler.run(counts.generated());
+    sampler.run(counts);
     Optional<FaultyRun<S>> suspect = sampler.faultyRun();
     if (suspect.isPresent()) {
       return confirmViolation(

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
+import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.engine.internal.reduction.StateComparison.Evaluation;
 import dev.lockstep.tlc.engine.internal.reduction.StateComparison.Fault;
 import dev.lockstep.tlc.engine.internal.reduction.StateComparison.Target;
@@ -95,8 +96,8 @@ final class ReductionSampler<S> {
     return isComplete && !comparison.hasSkippedStates();
   }
 
-  /** Takes the sample for a search that has generated {@code searchSteps} states. */
-  void run(long searchSteps) {
+  /** Takes the sample for a search with the given counts. */
+void run(Progress counts) { long searchSteps = counts.generated();
     long minWork = MIN_SAMPLE_WORK / space.stepCost();
     long maxWork = MAX_COMPLETE_WORK / space.stepCost();
     boolean hasAllRoots = addInitialStates((int) Math.max(2, Math.min(maxWork, 2 + searchSteps)));
@@ -116,7 +117,8 @@ final class ReductionSampler<S> {
     if (space.hasLevels()) {
       searchBreadthFirst(queue, comparison.work() + sample);
     }
-    isComplete = queue.isEmpty() && hasAllRoots;
+    // An operator that consults the checker can have fewer steps here than it had in the search.
+isComplete = queue.isEmpty() && hasAllRoots && generated.size() >= counts.distinct();
     if (isComplete || space.hasLevels()) {
       compareUnreachedImages(comparison.work() + (isComplete ? maxWork : sample / 3));
       return;
