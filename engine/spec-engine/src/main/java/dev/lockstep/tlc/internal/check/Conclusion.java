@@ -52,11 +52,6 @@ public record Conclusion(
     return unfinished(why, counts);
   }
 
-  /** Returns a verdict that is inconclusive because of a reduction. */
-  public Conclusion inconclusive(String why) {
-    return inconclusive(CheckCode.DOUBTFUL_REDUCTION.with(why));
-  }
-
   /** Converts this conclusion into the released record. */
   public Result toResult() {
     return toResult(counts.elapsed(), warnings, Printed.NOTHING);

@@ -5,6 +5,7 @@ import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.ModelChecker.Violation;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import dev.lockstep.tlc.internal.check.Conclusion;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,8 @@ record PassedViolations(long count, Optional<Violation> first, boolean hasUnconf
         ? StepChecker.violated(first.get(), List.of(), OptionalInt.empty(), counts)
         : StepChecker.noViolation(counts)
             .inconclusive(
-                "a violating run was found before the checkpoint, but it may not begin a behaviour"
-                    + " of the specification");
+                CheckCode.MACHINE_CLOSURE.with(
+                    "a violating run was found before the checkpoint, but it may not begin a"
+                        + " behaviour of the specification"));
   }
 }

@@ -113,11 +113,6 @@ public final class Diagnostics {
     }
   }
 
-  /** Records a warning about a reduction. */
-  public void warn(String warning) {
-    warn(CheckCode.DOUBTFUL_REDUCTION.with(warning));
-  }
-
   /** Returns the texts of the recorded warnings. */
   public List<String> warnings() {
     return Diagnostic.texts(codedWarnings());

@@ -23,6 +23,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionSampler.FaultyRun;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import dev.lockstep.tlc.internal.check.Conclusion;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ public final class ReductionGuard {
       throw e;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       if (cancelled.getAsBoolean()) {
-        return holds.inconclusive("it was ended early");
+        return holds.inconclusive(CheckCode.ENDED_EARLY);
       }
       warnUntested("the test failed (" + EvaluationFailure.toSingleLine(e.toString()) + ")");
       return withoutSample(holds);
@@ -150,7 +151,7 @@ public final class ReductionGuard {
     comparison.difference().ifPresent(difference -> warn(space, difference));
     if (!sampler.isComplete()
         && !viewReview.hasCheckedAllStates()
-        && temporal.flatMap(found -> found.violation()).isEmpty()) {
+        && temporal.flatMap(Conclusion::violation).isEmpty()) {
       analysis.warnings().forEach(this::warn);
     }
     return temporal;
@@ -241,7 +242,7 @@ public final class ReductionGuard {
   }
 
   private void warn(String warning) {
-    spec.diagnostics().warn(warning);
+    spec.diagnostics().warn(CheckCode.DOUBTFUL_REDUCTION.with(warning));
   }
 
   private String reduction() {

@@ -97,7 +97,8 @@ final class ReductionSampler<S> {
   }
 
   /** Takes the sample for a search with the given counts. */
-void run(Progress counts) { long searchSteps = counts.generated();
+  void run(Progress counts) {
+    long searchSteps = counts.generated();
     long minWork = MIN_SAMPLE_WORK / space.stepCost();
     long maxWork = MAX_COMPLETE_WORK / space.stepCost();
     boolean hasAllRoots = addInitialStates((int) Math.max(2, Math.min(maxWork, 2 + searchSteps)));
@@ -118,7 +119,7 @@ void run(Progress counts) { long searchSteps = counts.generated();
       searchBreadthFirst(queue, comparison.work() + sample);
     }
     // An operator that consults the checker can have fewer steps here than it had in the search.
-isComplete = queue.isEmpty() && hasAllRoots && generated.size() >= counts.distinct();
+    isComplete = queue.isEmpty() && hasAllRoots && generated.size() >= counts.distinct();
     if (isComplete || space.hasLevels()) {
       compareUnreachedImages(comparison.work() + (isComplete ? maxWork : sample / 3));
       return;

@@ -7,6 +7,7 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import dev.lockstep.tlc.internal.check.Conclusion;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.Optional;
@@ -102,12 +103,13 @@ final class TemporalViewReview {
       return violated.get();
     }
     if (completeCounts.isEmpty()) {
-      return StepChecker.noViolation(counts).inconclusive(doubt);
+      return StepChecker.noViolation(counts).inconclusive(CheckCode.DOUBTFUL_REDUCTION.with(doubt));
     }
     spec.diagnostics()
         .warn(
-            "a loop that violates a temporal property exists only under the VIEW, so the model was"
-                + " checked again without the VIEW");
+            CheckCode.DOUBTFUL_REDUCTION.with(
+                "a loop that violates a temporal property exists only under the VIEW, so the model"
+                    + " was checked again without the VIEW"));
     return StepChecker.noViolation(counts.queued() == 0 ? counts : completeCounts.get());
   }
 
@@ -151,9 +153,10 @@ final class TemporalViewReview {
     return Optional.of(
         StepChecker.noViolation(counts)
             .inconclusive(
-                doubt
-                    + ", so a temporal property may be violated. Check the model without the"
-                    + " VIEW"));
+                CheckCode.DOUBTFUL_REDUCTION.with(
+                    doubt
+                        + ", so a temporal property may be violated. Check the model without the"
+                        + " VIEW")));
   }
 
   /** Returns whether the spec has the same meaning and no effects outside the first search. */
@@ -174,7 +177,7 @@ final class TemporalViewReview {
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A search that has failed is incomplete.
       return cancelled.getAsBoolean()
-          ? Optional.of(StepChecker.noViolation(counts).inconclusive("it was ended early"))
+          ? Optional.of(StepChecker.noViolation(counts).inconclusive(CheckCode.ENDED_EARLY))
           : Optional.empty();
     } finally {
       IdThread.resetCurrentState();
