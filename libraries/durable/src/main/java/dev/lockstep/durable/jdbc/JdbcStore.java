@@ -533,7 +533,8 @@ final class JdbcStore {
         int maxAttempts = SqlDialect.isConflict(e) ? MAX_ATTEMPTS_IN_CONFLICT : MAX_ATTEMPTS;
         // Only the caller can repeat the caller's transaction.
         boolean isEnough = isJoined() || i >= maxAttempts || idleTimeouts >= MAX_IDLE_TIMEOUTS;
-        if (isEnough || !(always || SqlDialect.isRolledBack(e))) {
+        boolean mayPass = always ? !SqlDialect.CANCELLED.equals(e.getSQLState()) : SqlDialect.isRolledBack(e);
+if (isEnough || !mayPass) {
           throw translate(e);
         }
       }

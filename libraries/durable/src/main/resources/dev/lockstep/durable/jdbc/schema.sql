@@ -1,5 +1,5 @@
--- The tables of durable executions, for both H2 and PostgreSQL. Times are milliseconds since 1970,
--- by the database's clock.
+-- The tables of durable executions. Times are milliseconds since 1970, by the database's clock.
+-- For SQLite, declare the column seq of durable_event as INTEGER PRIMARY KEY.
 
 -- A single row with the version of the tables.
 CREATE TABLE IF NOT EXISTS durable_schema (

@@ -1,5 +1,7 @@
 package dev.lockstep.durable.jdbc;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.params.provider.CsvSource;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -176,7 +178,21 @@ class PoolsTest extends OnPostgres {
     assertThat(fixture.text("SELECT string_agg(DISTINCT setting, ' ') FROM seen")).isEqualTo("on");
   }
 
-  @ParameterizedTest
+  @ParameterizedTest @CsvSource({"53100, false", "53200, true", "40001, true"})
+void a_step_is_repeated_after_a_passing_failure_even_if_its_action_catches_it(String state, boolean catches) throws InterruptedException {
+AtomicInteger attempts = new AtomicInteger();
+InTransaction<String> action = connection -> {
+try {
+if (attempts.incrementAndGet() == 1) { DurableFixture.execute(connection, "DO $$ BEGIN RAISE SQLSTATE '" + state + "'; END $$"); }
+} catch (SQLException e) { if (!catches) { throw e; } }
+return "attempt " + attempts;
+};
+Durable durable = fixture.startRunning((context, input) -> context.transact("book", String.class, action));
+
+assertThat(durable.run("e", "p", "", LONG).get(TIMEOUT)).isEqualTo("attempt 2");
+}
+
+@ParameterizedTest
   @ValueSource(strings = {"26000", "42P05", "57014", "42501", "0A000", "XX000"})
   void a_failure_of_the_statement_that_records_a_step_is_not_its_result(String state)
       throws InterruptedException {

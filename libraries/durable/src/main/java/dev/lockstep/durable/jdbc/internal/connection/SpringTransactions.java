@@ -70,9 +70,10 @@ final class SpringTransactions {
   }
 
   /** Returns the connection that Spring has bound to this thread for a data source, or null. */
-  @Nullable Connection boundConnection(DataSource database) throws SQLException {
+  @SuppressWarnings("ReferenceEquality") // A minimal proxy of a data source may lack hashCode.
+@Nullable Connection boundConnection(DataSource database) throws SQLException {
     try {
-      return connectionOf(((Map<?, ?>) resources.invoke(null)).get(database));
+      for (Map.Entry<?, ?> resource : ((Map<?, ?>) resources.invoke(null)).entrySet()) { if (resource.getKey() == database) { return connectionOf(resource.getValue()); } } return null;
     } catch (ReflectiveOperationException e) {
       throw failure(e);
     }

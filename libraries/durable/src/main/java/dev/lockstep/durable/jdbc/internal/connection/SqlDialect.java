@@ -43,6 +43,9 @@ public enum SqlDialect {
 
   static final String LOCK_TIMEOUT = "55P03";
 
+/** The SQL state of a statement that was cancelled, or has used up all the time that it may wait. */
+public static final String CANCELLED = "57014";
+
   /** The SQL states of H2 and PostgreSQL for a missing table. */
   private static final Set<String> NO_TABLE = Set.of("42S02", "42S03", "42S04", "42P01");
 

@@ -189,7 +189,7 @@ final class SqliteSession {
             ? "the thread was interrupted while it waited for SQLite's write lock"
             : "another transaction has held SQLite's write lock for a minute. If that transaction"
                   + " is waiting for this call, commit it before the call",
-        "57014");
+        SqlDialect.CANCELLED);
   }
 
   /** Returns whether SQLite reports that another connection holds a lock. */
