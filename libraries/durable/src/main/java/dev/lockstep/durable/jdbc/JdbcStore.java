@@ -533,8 +533,9 @@ final class JdbcStore {
         int maxAttempts = SqlDialect.isConflict(e) ? MAX_ATTEMPTS_IN_CONFLICT : MAX_ATTEMPTS;
         // Only the caller can repeat the caller's transaction.
         boolean isEnough = isJoined() || i >= maxAttempts || idleTimeouts >= MAX_IDLE_TIMEOUTS;
-        boolean mayPass = always ? !SqlDialect.CANCELLED.equals(e.getSQLState()) : SqlDialect.isRolledBack(e);
-if (isEnough || !mayPass) {
+        boolean mayPass =
+            always ? !SqlDialect.CANCELLED.equals(e.getSQLState()) : SqlDialect.isRolledBack(e);
+        if (isEnough || !mayPass) {
           throw translate(e);
         }
       }
@@ -570,6 +571,12 @@ if (isEnough || !mayPass) {
     if (isJoined()) {
       return new DatabaseException(
           "the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it"
+              .formatted(SqlDialect.stateOf(e), e.getMessage()),
+          e);
+    }
+    if (SqlDialect.isShortage(e)) {
+      return new DatabaseException(
+          "the database failed, SQL state %s: %s. Check its disk, memory and connections, then repeat the call"
               .formatted(SqlDialect.stateOf(e), e.getMessage()),
           e);
     }

@@ -1,26 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.sql.Connection;
-import javax.sql.DataSource;
-import java.util.List;
-import java.time.Duration;
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.Arguments;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.transaction.support.TransactionSynchronization;
-import dev.lockstep.waiting.Waiting;import dev.lockstep.durable.TaskState;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
@@ -29,181 +8,302 @@ import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.lockstep.durable.TaskState;
+import dev.lockstep.waiting.Waiting;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the application's own transactions and isolation levels, with HikariCP and Spring. */
 @Tag("ci")
 @OnEachDatabase.On({Database.H2, Database.SQLITE, Database.POSTGRESQL})
 class CallerTransactionsTest extends OnEachDatabase {
 
-static Stream<Arguments> pools() {
-return Stream.of("READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE").flatMap(level -> Stream.of(Arguments.of(level, true), Arguments.of(level, false)));
-}
+  static Stream<Arguments> pools() {
+    return Stream.of("READ_COMMITTED", "REPEATABLE_READ", "SERIALIZABLE")
+        .flatMap(level -> Stream.of(Arguments.of(level, true), Arguments.of(level, false)));
+  }
 
-@BeforeEach void createAccount() { fixture.execute("CREATE TABLE account (balance INT)", "INSERT INTO account VALUES (0)"); }
+  @BeforeEach
+  void createAccount() {
+    fixture.execute("CREATE TABLE account (balance INT)", "INSERT INTO account VALUES (0)");
+  }
 
-private DataSource pool(String level, boolean autoCommit) {
-return fixture.hikari(fixture.url, config -> { config.setTransactionIsolation("TRANSACTION_" + level); config.setAutoCommit(autoCommit); config.setMinimumIdle(1); });
-}
+  private DataSource pool(String level, boolean autoCommit) {
+    return fixture.hikari(
+        fixture.url,
+        config -> {
+          config.setTransactionIsolation("TRANSACTION_" + level);
+          config.setAutoCommit(autoCommit);
+          config.setMinimumIdle(1);
+        });
+  }
 
-/** Starts a process that never polls by itself, so that it must notice the caller's commit. */
-private Durable start(DataSource source) {
-return fixture.start(fixture.running(source, (context, input) -> input.isEmpty() ? context.call("ask", LONG, String.class).await() : input).polling(LONG).withoutListening());
-}
+  /** Starts a process that never polls by itself, so that it must notice the caller's commit. */
+  private Durable start(DataSource source) {
+    return fixture.start(
+        fixture
+            .running(
+                source,
+                (context, input) ->
+                    input.isEmpty() ? context.call("ask", LONG, String.class).await() : input)
+            .polling(LONG)
+            .withoutListening());
+  }
 
-private static TransactionTemplate transactions(DataSource pool) { return new TransactionTemplate(new DataSourceTransactionManager(pool)); }
+  private static TransactionTemplate transactions(DataSource pool) {
+    return new TransactionTemplate(new DataSourceTransactionManager(pool));
+  }
 
-private String balance() { return fixture.text("SELECT balance FROM account"); }
+  private String balance() {
+    return fixture.text("SELECT balance FROM account");
+  }
 
-private static List<String> ids(Durable durable) { return durable.find(ExecutionSearch.all()).stream().map(Summary::id).toList(); }
+  private static List<String> ids(Durable durable) {
+    return durable.find(ExecutionSearch.all()).stream().map(Summary::id).toList();
+  }
 
-@ParameterizedTest @MethodSource("pools")
-void steps_run_at_the_level_of_the_pool_and_lose_no_update(String level, boolean autoCommit) throws Exception {
-DataSource pool = pool(level, autoCommit);
-String lock = level.equals("READ_COMMITTED") && database.hasRowLocks() ? " FOR UPDATE" : "";
-InTransaction<String> deposit = connection -> {
-String balance = text(connection, "SELECT balance FROM account" + lock);
-Waiting.injectDelay(Duration.ofMillis(2));
-execute(connection, "UPDATE account SET balance = 1 + " + balance);
-return "" + connection.getTransactionIsolation();
-};
-Durable durable = fixture.start(fixture.running(pool, (context, input) -> context.transact("book", String.class, deposit)).withoutListening());
-List<Handle<String>> handles = IntStream.range(0, 8).mapToObj(i -> durable.<String>run("e" + i, "p", "", LONG)).toList();
+  @ParameterizedTest
+  @MethodSource("pools")
+  void steps_run_at_the_level_of_the_pool_and_lose_no_update(String level, boolean autoCommit)
+      throws Exception {
+    DataSource pool = pool(level, autoCommit);
+    String lock = level.equals("READ_COMMITTED") && database.hasRowLocks() ? " FOR UPDATE" : "";
+    InTransaction<String> deposit =
+        connection -> {
+          String balance = text(connection, "SELECT balance FROM account" + lock);
+          Waiting.injectDelay(Duration.ofMillis(2));
+          execute(connection, "UPDATE account SET balance = 1 + " + balance);
+          return "" + connection.getTransactionIsolation();
+        };
+    Durable durable =
+        fixture.start(
+            fixture
+                .running(pool, (context, input) -> context.transact("book", String.class, deposit))
+                .withoutListening());
+    List<Handle<String>> handles =
+        IntStream.range(0, 8).mapToObj(i -> durable.<String>run("e" + i, "p", "", LONG)).toList();
 
-for (Handle<String> handle : handles) { assertThat(handle.get(TIMEOUT)).isEqualTo("" + Connection.class.getField("TRANSACTION_" + level).get(null)); }
-assertThat(balance()).isEqualTo("8");
-assertThat(fixture.problems).isEmpty();
-}
+    for (Handle<String> handle : handles) {
+      assertThat(handle.get(TIMEOUT))
+          .isEqualTo("" + Connection.class.getField("TRANSACTION_" + level).get(null));
+    }
+    assertThat(balance()).isEqualTo("8");
+    assertThat(fixture.problems).isEmpty();
+  }
 
-@ParameterizedTest @MethodSource("pools")
-void every_call_takes_effect_if_and_only_if_the_caller_commits(String level, boolean autoCommit) throws Exception {
-DataSource pool = pool(level, autoCommit);
-Durable durable = start(new TransactionAwareDataSourceProxy(pool));
-durable.run("ended", "p", "old", LONG).get(TIMEOUT);
-for (String id : List.of("canceled", "rejected", "resolved")) { durable.run(id, "p", "", LONG); }
-DurableFixture.until(() -> durable.find(ExecutionSearch.all().taskState(TaskState.SUSPENDED)).size() == 3);
-List<Summary> before = durable.find(ExecutionSearch.all());
-Runnable calls = () -> {
-// The transaction has not run a statement yet.
-Handle<String> started = durable.run("new", "p", "new", LONG);
-new JdbcTemplate(pool).update("UPDATE account SET balance = balance + 1");
-assertThatIllegalStateException().isThrownBy(() -> started.get(TIMEOUT)).withMessageContaining("commit it before");
-assertThatExceptionOfType(ConflictException.class).isThrownBy(() -> durable.run("new", "p", "other", LONG));
-assertThat(durable.halt("new", "why")).isTrue();
-assertThat(durable.handle("new").status().problem()).isEqualTo("why");
-assertThat(durable.resume("new")).isTrue();
-durable.fork("ended", 1, "fork", LONG);
-assertThat(durable.deleteEnded(Duration.ZERO)).isEqualTo(1);
-durable.resolve("resolved", "ask", "yes");
-durable.reject("rejected", "ask", "no");
-durable.cancel("canceled");
-assertThat(ids(durable)).containsExactly("canceled", "fork", "new", "rejected", "resolved");
-};
+  @ParameterizedTest
+  @MethodSource("pools")
+  void every_call_takes_effect_if_and_only_if_the_caller_commits(String level, boolean autoCommit)
+      throws Exception {
+    DataSource pool = pool(level, autoCommit);
+    Durable durable = start(new TransactionAwareDataSourceProxy(pool));
+    durable.run("ended", "p", "old", LONG).get(TIMEOUT);
+    for (String id : List.of("canceled", "rejected", "resolved")) {
+      durable.run(id, "p", "", LONG);
+    }
+    DurableFixture.until(
+        () -> durable.find(ExecutionSearch.all().taskState(TaskState.SUSPENDED)).size() == 3);
+    List<Summary> before = durable.find(ExecutionSearch.all());
+    Runnable calls =
+        () -> {
+          // The transaction has not run a statement yet.
+          Handle<String> started = durable.run("new", "p", "new", LONG);
+          new JdbcTemplate(pool).update("UPDATE account SET balance = balance + 1");
+          assertThatIllegalStateException()
+              .isThrownBy(() -> started.get(TIMEOUT))
+              .withMessageContaining("commit it before");
+          assertThatExceptionOfType(ConflictException.class)
+              .isThrownBy(() -> durable.run("new", "p", "other", LONG));
+          assertThat(durable.halt("new", "why")).isTrue();
+          assertThat(durable.handle("new").status().problem()).isEqualTo("why");
+          assertThat(durable.resume("new")).isTrue();
+          durable.fork("ended", 1, "fork", LONG);
+          assertThat(durable.deleteEnded(Duration.ZERO)).isEqualTo(1);
+          durable.resolve("resolved", "ask", "yes");
+          durable.reject("rejected", "ask", "no");
+          durable.cancel("canceled");
+          assertThat(ids(durable))
+              .containsExactly("canceled", "fork", "new", "rejected", "resolved");
+        };
 
-transactions(pool).executeWithoutResult(transaction -> { calls.run(); transaction.setRollbackOnly(); });
-assertThat(balance()).isEqualTo("0");
-assertThat(durable.find(ExecutionSearch.all())).isEqualTo(before);
+    transactions(pool)
+        .executeWithoutResult(
+            transaction -> {
+              calls.run();
+              transaction.setRollbackOnly();
+            });
+    assertThat(balance()).isEqualTo("0");
+    assertThat(durable.find(ExecutionSearch.all())).isEqualTo(before);
 
-transactions(pool).executeWithoutResult(transaction -> calls.run());
-assertThat(balance()).isEqualTo("1");
-assertThat(durable.handle("new").get(TIMEOUT)).isEqualTo("new");
-assertThat(durable.handle("fork").get(TIMEOUT)).isEqualTo("old");
-assertThat(durable.handle("resolved").get(TIMEOUT)).isEqualTo("yes");
-assertFails(durable.handle("rejected"));
-assertThat(durable.status("canceled").hasEnded()).isTrue();
-assertThat(fixture.problems).isEmpty();
-}
+    transactions(pool).executeWithoutResult(transaction -> calls.run());
+    assertThat(balance()).isEqualTo("1");
+    assertThat(durable.handle("new").get(TIMEOUT)).isEqualTo("new");
+    assertThat(durable.handle("fork").get(TIMEOUT)).isEqualTo("old");
+    assertThat(durable.handle("resolved").get(TIMEOUT)).isEqualTo("yes");
+    assertFails(durable.handle("rejected"));
+    assertThat(durable.status("canceled").hasEnded()).isTrue();
+    assertThat(fixture.problems).isEmpty();
+  }
 
-@Test void a_call_leaves_the_settings_of_the_transaction_alone() {
-DataSource pool = pool("SERIALIZABLE", true);
-Durable durable = start(new TransactionAwareDataSourceProxy(pool));
-JdbcTemplate jdbc = new JdbcTemplate(pool);
-String settings = switch (database) {
-case POSTGRESQL -> "SELECT name, setting FROM pg_settings";
-case SQLITE -> "SELECT * FROM pragma_synchronous, pragma_busy_timeout";
-case H2 -> "SELECT ISOLATION_LEVEL FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID()";
-};
-transactions(pool).executeWithoutResult(transaction -> {
-if (database == Database.POSTGRESQL) { jdbc.execute("SET LOCAL synchronous_commit = off"); }
-Object before = jdbc.queryForList(settings);
-durable.run("e", "p", "x".repeat(40_000), LONG).status();
-durable.cancel("e");
-assertThat(jdbc.queryForList(settings)).isEqualTo(before);
-});
-}
+  @Test
+  void a_call_leaves_the_settings_of_the_transaction_alone() {
+    DataSource pool = pool("SERIALIZABLE", true);
+    Durable durable = start(new TransactionAwareDataSourceProxy(pool));
+    JdbcTemplate jdbc = new JdbcTemplate(pool);
+    String settings =
+        switch (database) {
+          case POSTGRESQL -> "SELECT name, setting FROM pg_settings";
+          case SQLITE -> "SELECT * FROM pragma_synchronous, pragma_busy_timeout";
+          case H2 ->
+              "SELECT ISOLATION_LEVEL FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID ="
+                  + " SESSION_ID()";
+        };
+    transactions(pool)
+        .executeWithoutResult(
+            transaction -> {
+              if (database == Database.POSTGRESQL) {
+                jdbc.execute("SET LOCAL synchronous_commit = off");
+              }
+              Object before = jdbc.queryForList(settings);
+              durable.run("e", "p", "x".repeat(40_000), LONG).status();
+              durable.cancel("e");
+              assertThat(jdbc.queryForList(settings)).isEqualTo(before);
+            });
+  }
 
-@Test void a_start_that_conflicts_with_the_snapshot_is_refused_and_the_transaction_continues() {
-DataSource pool = pool("SERIALIZABLE", true);
-Durable durable = start(new TransactionAwareDataSourceProxy(pool));
-Durable other = fixture.start(fixture.running((context, input) -> input).concurrency(0));
-transactions(pool).executeWithoutResult(transaction -> {
-assertThat(ids(durable)).isEmpty();
-other.run("e", "p", "x", LONG);
-assertThatExceptionOfType(DatabaseException.class).isThrownBy(() -> durable.run("e", "p", "x", LONG)).withMessageContaining("Roll the transaction back and repeat it");
-assertThat(ids(durable)).isEmpty();
-});
-}
+  @Test
+  void a_start_that_conflicts_with_the_snapshot_is_refused_and_the_transaction_continues() {
+    DataSource pool = pool("SERIALIZABLE", true);
+    Durable durable = start(new TransactionAwareDataSourceProxy(pool));
+    Durable other = fixture.start(fixture.running((context, input) -> input).concurrency(0));
+    transactions(pool)
+        .executeWithoutResult(
+            transaction -> {
+              assertThat(ids(durable)).isEmpty();
+              other.run("e", "p", "x", LONG);
+              assertThatExceptionOfType(DatabaseException.class)
+                  .isThrownBy(() -> durable.run("e", "p", "x", LONG))
+                  .withMessageContaining("Roll the transaction back and repeat it");
+              assertThat(ids(durable)).isEmpty();
+            });
+  }
 
-@ParameterizedTest @ValueSource(booleans = {true, false})
-void a_start_is_not_lost_where_spring_will_not_commit(boolean autoCommit) {
-DataSource pool = pool("READ_COMMITTED", autoCommit);
-Durable durable = start(new TransactionAwareDataSourceProxy(pool));
-TransactionTemplate template = transactions(pool);
-template.executeWithoutResult(transaction -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-@Override public void afterCommit() { durable.run("afterCommit", "p", "x", LONG); } }));
-template.executeWithoutResult(transaction -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-@Override public void afterCompletion(int status) { durable.run("afterCompletion", "p", "x", LONG); } }));
-template.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
-template.executeWithoutResult(transaction -> durable.run("supports", "p", "x", LONG));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_start_is_not_lost_where_spring_will_not_commit(boolean autoCommit) {
+    DataSource pool = pool("READ_COMMITTED", autoCommit);
+    Durable durable = start(new TransactionAwareDataSourceProxy(pool));
+    TransactionTemplate template = transactions(pool);
+    template.executeWithoutResult(
+        transaction ->
+            TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                  @Override
+                  public void afterCommit() {
+                    durable.run("afterCommit", "p", "x", LONG);
+                  }
+                }));
+    template.executeWithoutResult(
+        transaction ->
+            TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                  @Override
+                  public void afterCompletion(int status) {
+                    durable.run("afterCompletion", "p", "x", LONG);
+                  }
+                }));
+    template.setPropagationBehavior(TransactionDefinition.PROPAGATION_SUPPORTS);
+    template.executeWithoutResult(transaction -> durable.run("supports", "p", "x", LONG));
 
-assertThat(ids(durable)).containsExactly("afterCommit", "afterCompletion", "supports");
-}
+    assertThat(ids(durable)).containsExactly("afterCommit", "afterCompletion", "supports");
+  }
 
-@ParameterizedTest @ValueSource(booleans = {true, false})
-void a_process_can_start_and_close_within_a_lazy_transaction(boolean autoCommit) {
-fixture.start(fixture.builder()).close();
-DataSource lazy = new LazyConnectionDataSourceProxy(pool("READ_COMMITTED", autoCommit));
-transactions(lazy).executeWithoutResult(transaction -> {
-new JdbcTemplate(lazy).update("UPDATE account SET balance = 1");
-try (Durable durable = start(new TransactionAwareDataSourceProxy(lazy))) { durable.run("e", "p", "x", LONG); }
-transaction.setRollbackOnly();
-});
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_process_can_start_and_close_within_a_lazy_transaction(boolean autoCommit) {
+    fixture.start(fixture.builder()).close();
+    DataSource lazy = new LazyConnectionDataSourceProxy(pool("READ_COMMITTED", autoCommit));
+    transactions(lazy)
+        .executeWithoutResult(
+            transaction -> {
+              new JdbcTemplate(lazy).update("UPDATE account SET balance = 1");
+              try (Durable durable = start(new TransactionAwareDataSourceProxy(lazy))) {
+                durable.run("e", "p", "x", LONG);
+              }
+              transaction.setRollbackOnly();
+            });
 
-assertThat(balance()).isEqualTo("0");
-assertThat(fixture.text("SELECT COUNT(*) FROM durable_execution")).isEqualTo("0");
-}
+    assertThat(balance()).isEqualTo("0");
+    assertThat(fixture.text("SELECT COUNT(*) FROM durable_execution")).isEqualTo("0");
+  }
 
-@ParameterizedTest @ValueSource(booleans = {true, false})
-void a_transaction_is_also_joined_without_spring(boolean autoCommit) throws Exception {
-DataSource pool = pool("READ_COMMITTED", autoCommit);
-ThreadLocal<Connection> bound = new ThreadLocal<>();
-Durable durable = start(JdbcProxies.source(() -> bound.get() == null ? pool.getConnection()
- : JdbcProxies.intercepting(Connection.class, bound.get(), (method, original) -> method.equals("close") ? null : original.call())));
-try (Connection connection = pool.getConnection()) {
-connection.setAutoCommit(false);
-bound.set(connection);
-durable.run("undone", "p", "x", LONG);
-connection.rollback();
-durable.run("kept", "p", "x", LONG);
-connection.commit();
-bound.remove();
-}
-durable.run("outside", "p", "x", LONG);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_transaction_is_also_joined_without_spring(boolean autoCommit) throws Exception {
+    DataSource pool = pool("READ_COMMITTED", autoCommit);
+    Map<Thread, Connection> bound = new ConcurrentHashMap<>();
+    Durable durable =
+        start(
+            JdbcProxies.source(
+                () ->
+                    !bound.containsKey(Thread.currentThread())
+                        ? pool.getConnection()
+                        : JdbcProxies.intercepting(
+                            Connection.class,
+                            Objects.requireNonNull(bound.get(Thread.currentThread())),
+                            (method, original) ->
+                                method.equals("close") ? null : original.call())));
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(false);
+      bound.put(Thread.currentThread(), connection);
+      durable.run("undone", "p", "x", LONG);
+      connection.rollback();
+      durable.run("kept", "p", "x", LONG);
+      connection.commit();
+      bound.clear();
+    }
+    durable.run("outside", "p", "x", LONG);
 
-assertThat(durable.handle("kept").get(TIMEOUT)).isEqualTo("x");
-assertThat(ids(durable)).containsExactly("kept", "outside");
-}
+    assertThat(durable.handle("kept").get(TIMEOUT)).isEqualTo("x");
+    assertThat(ids(durable)).containsExactly("kept", "outside");
+  }
 
-@Test void a_plain_pool_joins_only_on_sqlite_where_the_call_would_wait_for_its_caller() {
-DataSource pool = pool("READ_COMMITTED", false);
-Durable durable = start(pool);
-transactions(pool).executeWithoutResult(transaction -> {
-new JdbcTemplate(pool).update("UPDATE account SET balance = 1");
-durable.run("e", "p", "x", LONG);
-transaction.setRollbackOnly();
-});
+  @Test
+  void a_plain_pool_joins_only_on_sqlite_where_the_call_would_wait_for_its_caller() {
+    DataSource pool = pool("READ_COMMITTED", false);
+    Durable durable = start(pool);
+    transactions(pool)
+        .executeWithoutResult(
+            transaction -> {
+              new JdbcTemplate(pool).update("UPDATE account SET balance = 1");
+              durable.run("e", "p", "x", LONG);
+              transaction.setRollbackOnly();
+            });
 
-assertThat(balance()).isEqualTo("0");
-assertThat(ids(durable)).hasSize(database == Database.SQLITE ? 0 : 1);
-}
+    assertThat(balance()).isEqualTo("0");
+    assertThat(ids(durable)).hasSize(database == Database.SQLITE ? 0 : 1);
+  }
 }

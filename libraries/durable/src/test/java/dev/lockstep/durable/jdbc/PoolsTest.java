@@ -1,7 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.params.provider.CsvSource;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,11 +11,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -178,21 +178,32 @@ class PoolsTest extends OnPostgres {
     assertThat(fixture.text("SELECT string_agg(DISTINCT setting, ' ') FROM seen")).isEqualTo("on");
   }
 
-  @ParameterizedTest @CsvSource({"53100, false", "53200, true", "40001, true"})
-void a_step_is_repeated_after_a_passing_failure_even_if_its_action_catches_it(String state, boolean catches) throws InterruptedException {
-AtomicInteger attempts = new AtomicInteger();
-InTransaction<String> action = connection -> {
-try {
-if (attempts.incrementAndGet() == 1) { DurableFixture.execute(connection, "DO $$ BEGIN RAISE SQLSTATE '" + state + "'; END $$"); }
-} catch (SQLException e) { if (!catches) { throw e; } }
-return "attempt " + attempts;
-};
-Durable durable = fixture.startRunning((context, input) -> context.transact("book", String.class, action));
+  @ParameterizedTest
+  @CsvSource({"53100, false", "53200, true", "40001, true"})
+  void a_step_is_repeated_after_a_passing_failure_even_if_its_action_catches_it(
+      String state, boolean catches) throws InterruptedException {
+    AtomicInteger attempts = new AtomicInteger();
+    InTransaction<String> action =
+        connection -> {
+          try {
+            if (attempts.incrementAndGet() == 1) {
+              DurableFixture.execute(
+                  connection, "DO $$ BEGIN RAISE SQLSTATE '" + state + "'; END $$");
+            }
+          } catch (SQLException e) {
+            if (!catches) {
+              throw e;
+            }
+          }
+          return "attempt " + attempts;
+        };
+    Durable durable =
+        fixture.startRunning((context, input) -> context.transact("book", String.class, action));
 
-assertThat(durable.run("e", "p", "", LONG).get(TIMEOUT)).isEqualTo("attempt 2");
-}
+    assertThat(durable.run("e", "p", "", LONG).get(TIMEOUT)).isEqualTo("attempt 2");
+  }
 
-@ParameterizedTest
+  @ParameterizedTest
   @ValueSource(strings = {"26000", "42P05", "57014", "42501", "0A000", "XX000"})
   void a_failure_of_the_statement_that_records_a_step_is_not_its_result(String state)
       throws InterruptedException {

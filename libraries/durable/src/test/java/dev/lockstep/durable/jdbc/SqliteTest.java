@@ -1,21 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.DatabaseMetaData;
-import javax.sql.DataSource;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.lockstep.durable.jdbc.internal.connection.ConnectionSource;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
@@ -24,125 +8,240 @@ import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import dev.lockstep.waiting.Waiting;
+
+import dev.lockstep.durable.jdbc.internal.connection.ConnectionSource;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the settings of SQLite, and its single writer. */
 class SqliteTest {
 
-@AutoClose private final DurableFixture fixture = new DurableFixture(Database.SQLITE);
-private final AtomicReference<Durable> process = new AtomicReference<>();
+  @AutoClose private final DurableFixture fixture = new DurableFixture(Database.SQLITE);
+  private final AtomicReference<Durable> process = new AtomicReference<>();
 
-private Durable durable() { return Objects.requireNonNull(process.get()); }
+  private Durable durable() {
+    return Objects.requireNonNull(process.get());
+  }
 
-/** Starts the execution {@code e} with a transactional step. Executions with an input merely return it. */
-private Handle<String> transact(DataSource source, InTransaction<String> action) {
-process.set(fixture.start(fixture.running(source, (context, input) -> input.isEmpty() ? context.transact("book", String.class, action) : input)));
-return durable().run("e", "p", "", LONG);
-}
+  /**
+   * Starts the execution {@code e} with a transactional step. Executions with an input merely
+   * return it.
+   */
+  private Handle<String> transact(DataSource source, InTransaction<String> action) {
+    process.set(
+        fixture.start(
+            fixture.running(
+                source,
+                (context, input) ->
+                    input.isEmpty() ? context.transact("book", String.class, action) : input)));
+    return durable().run("e", "p", "", LONG);
+  }
 
-private DataSource pool(String options, int size) {
-return fixture.hikari(fixture.url.replaceAll("\\?.*", "?" + options), config -> config.setMaximumPoolSize(size));
-}
+  private DataSource pool(String options, int size) {
+    return fixture.hikari(
+        fixture.url.replaceAll("\\?.*", "?" + options), config -> config.setMaximumPoolSize(size));
+  }
 
-@Test void a_file_needs_no_pool_and_is_complete_after_closing(@TempDir Path folder) throws Exception {
-Path file = folder.resolve("my 100% #orders.db");
-// The action leaves a statement open.
-Handle<String> handle = transact(Durable.sqlite(file), connection -> "" + connection.createStatement().executeQuery("INSERT INTO durable_queue VALUES ('a'), ('b') RETURNING name").next());
-assertThat(handle.get(TIMEOUT)).isEqualTo("true");
-durable().close();
+  @Test
+  void a_file_needs_no_pool_and_is_complete_after_closing(@TempDir Path folder) throws Exception {
+    Path file = folder.resolve("my 100% #orders.db");
+    // The action leaves a statement open.
+    Handle<String> handle =
+        transact(
+            Durable.sqlite(file),
+            connection ->
+                ""
+                    + connection
+                        .createStatement()
+                        .executeQuery(
+                            "INSERT INTO durable_queue VALUES ('a'), ('b') RETURNING name")
+                        .next());
+    assertThat(handle.get(TIMEOUT)).isEqualTo("true");
+    durable().close();
 
-assertThat(folder.toFile().listFiles()).containsExactly(file.toFile());
-assertThat(fixture.problems).isEmpty();
-}
+    assertThat(folder.toFile().listFiles()).containsExactly(file.toFile());
+    assertThat(fixture.problems).isEmpty();
+  }
 
-@ParameterizedTest @ValueSource(strings = {"synchronous=OFF", "synchronous=NORMAL&journal_mode=DELETE", "transaction_mode=IMMEDIATE"})
-void commits_are_synced_to_a_write_ahead_log_whatever_the_defaults(String options) throws Exception {
-Handle<String> handle = transact(pool(options, 1), connection -> text(connection, "PRAGMA journal_mode") + text(connection, "PRAGMA synchronous"));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "synchronous=OFF",
+        "synchronous=NORMAL&journal_mode=DELETE",
+        "transaction_mode=IMMEDIATE"
+      })
+  void commits_are_synced_to_a_write_ahead_log_whatever_the_defaults(String options)
+      throws Exception {
+    Handle<String> handle =
+        transact(
+            pool(options, 1),
+            connection ->
+                text(connection, "PRAGMA journal_mode") + text(connection, "PRAGMA synchronous"));
 
-assertThat(handle.get(TIMEOUT)).isEqualTo("wal2");
-}
+    assertThat(handle.get(TIMEOUT)).isEqualTo("wal2");
+  }
 
-@ParameterizedTest @ValueSource(strings = {"DEFERRED", "IMMEDIATE"})
-void callers_wait_for_another_writer_and_then_share_a_commit(String mode) throws Exception {
-DataSource pool = pool("busy_timeout=1&transaction_mode=" + mode, 1);
-AtomicInteger commits = new AtomicInteger();
-JdbcStore store = store(JdbcProxies.source(() -> JdbcProxies.before("commit", pool.getConnection(), commits::incrementAndGet)));
-commits.set(0);
-List<FutureTask<Boolean>> calls = addQueuesTogether(store, "a", "refused", "b");
+  @ParameterizedTest
+  @ValueSource(strings = {"DEFERRED", "IMMEDIATE"})
+  void callers_wait_for_another_writer_and_then_share_a_commit(String mode) throws Exception {
+    DataSource pool = pool("busy_timeout=1&transaction_mode=" + mode, 1);
+    AtomicInteger commits = new AtomicInteger();
+    JdbcStore store =
+        store(
+            JdbcProxies.source(
+                () ->
+                    JdbcProxies.before("commit", pool.getConnection(), commits::incrementAndGet)));
+    commits.set(0);
+    List<FutureTask<Boolean>> calls = addQueuesTogether(store, "a", "refused", "b");
 
-assertThat(calls.get(0).get()).isTrue();
-assertThat(calls.get(1)).failsWithin(TIMEOUT);
-assertThat(calls.get(2).get()).isTrue();
-assertThat(fixture.text("SELECT GROUP_CONCAT(name) FROM durable_queue")).isEqualTo("a,b");
-assertThat(commits).hasValue(1);
-}
+    assertThat(calls.get(0).get()).isTrue();
+    assertThat(calls.get(1)).failsWithin(TIMEOUT);
+    assertThat(calls.get(2).get()).isTrue();
+    assertThat(fixture.text("SELECT GROUP_CONCAT(name) FROM durable_queue")).isEqualTo("a,b");
+    assertThat(commits).hasValue(1);
+  }
 
-@Test void no_member_of_a_group_succeeds_if_sqlite_rolls_the_group_back() throws Exception {
-JdbcStore store = store(fixture.pool);
-fixture.execute("CREATE TRIGGER lose AFTER INSERT ON durable_queue WHEN NEW.name = 'b' BEGIN SELECT RAISE(ROLLBACK, 'lost'); END");
-List<FutureTask<Boolean>> calls = addQueuesTogether(store, "a", "b", "c");
+  @Test
+  void no_member_of_a_group_succeeds_if_sqlite_rolls_the_group_back() throws Exception {
+    JdbcStore store = store(fixture.pool);
+    fixture.execute(
+        "CREATE TRIGGER lose AFTER INSERT ON durable_queue WHEN NEW.name = 'b' BEGIN SELECT"
+            + " RAISE(ROLLBACK, 'lost'); END");
+    List<FutureTask<Boolean>> calls = addQueuesTogether(store, "a", "b", "c");
 
-assertThat(calls.get(0)).failsWithin(TIMEOUT);
-assertThat(calls.get(1)).failsWithin(TIMEOUT);
-assertThat(calls.get(2).get()).isTrue();
-assertThat(fixture.text("SELECT GROUP_CONCAT(name) FROM durable_queue")).isEqualTo("c");
-}
+    assertThat(calls.get(0)).failsWithin(TIMEOUT);
+    assertThat(calls.get(1)).failsWithin(TIMEOUT);
+    assertThat(calls.get(2).get()).isTrue();
+    assertThat(fixture.text("SELECT GROUP_CONCAT(name) FROM durable_queue")).isEqualTo("c");
+  }
 
-private static JdbcStore store(DataSource source) {
-JdbcStore store = new JdbcStore(new ConnectionSource(source, LONG), null);
-store.open(/* create= */ true);
-return store;
-}
+  private static JdbcStore store(DataSource source) {
+    JdbcStore store = new JdbcStore(new ConnectionSource(source, LONG), null);
+    store.open(/* create= */ true);
+    return store;
+  }
 
-/** Lines up a thread for each name behind another writer. The change for the name "refused" throws after writing. */
-private List<FutureTask<Boolean>> addQueuesTogether(JdbcStore store, String... names) throws Exception {
-List<FutureTask<Boolean>> calls = new ArrayList<>();
-fixture.whileLocked("DELETE FROM durable_queue", () -> {
-for (String name : names) {
-calls.add(new FutureTask<>(() -> store.alter(tables -> { boolean isNew = tables.queues().addQueue(name); if (name.equals("refused")) { throw new IllegalStateException(name); } return isNew; })));
-Thread thread = Thread.ofPlatform().start(calls.getLast());
-DurableFixture.until(() -> thread.getState() == Thread.State.TIMED_WAITING);
-}
-});
-return calls;
-}
+  /**
+   * Lines up a thread for each name behind another writer. The change for the name "refused" throws
+   * after writing.
+   */
+  private List<FutureTask<Boolean>> addQueuesTogether(JdbcStore store, String... names)
+      throws Exception {
+    List<FutureTask<Boolean>> calls = new ArrayList<>();
+    fixture.whileLocked(
+        "DELETE FROM durable_queue",
+        () -> {
+          for (String name : names) {
+            calls.add(
+                new FutureTask<>(
+                    () ->
+                        store.alter(
+                            tables -> {
+                              boolean isNew = tables.queues().addQueue(name);
+                              if (name.equals("refused")) {
+                                throw new IllegalStateException(name);
+                              }
+                              return isNew;
+                            })));
+            Thread thread = Thread.ofPlatform().start(calls.getLast());
+            DurableFixture.until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+          }
+        });
+    return calls;
+  }
 
-@Test void calls_from_an_action_join_its_transaction_even_with_one_connection() throws Exception {
-AtomicInteger attempts = new AtomicInteger();
-Handle<String> handle = transact(pool("", 1), connection -> {
-Handle<String> inner = durable().run("inner" + attempts.incrementAndGet(), "p", "x", LONG);
-assertThatIllegalStateException().isThrownBy(() -> inner.get(TIMEOUT));
-assertThatIllegalStateException().isThrownBy(() -> durable().cancel("e")).withMessageContaining("within its own transact");
-if (attempts.get() == 1) { throw new SQLException("again", "40001"); }
-return "" + durable().status("e").hasEnded();
-});
+  @Test
+  void calls_from_an_action_join_its_transaction_even_with_one_connection() throws Exception {
+    AtomicInteger attempts = new AtomicInteger();
+    Handle<String> handle =
+        transact(
+            pool("", 1),
+            connection -> {
+              Handle<String> inner =
+                  durable().run("inner" + attempts.incrementAndGet(), "p", "x", LONG);
+              assertThatIllegalStateException().isThrownBy(() -> inner.get(TIMEOUT));
+              assertThatIllegalStateException()
+                  .isThrownBy(() -> durable().cancel("e"))
+                  .withMessageContaining("within its own transact");
+              if (attempts.get() == 1) {
+                throw new SQLException("again", "40001");
+              }
+              return "" + durable().status("e").hasEnded();
+            });
 
-assertThat(handle.get(TIMEOUT)).isEqualTo("false");
-assertThat(durable().handle("inner2").get(TIMEOUT)).isEqualTo("x");
-assertThat(durable().find(ExecutionSearch.all())).extracting(Summary::id).containsExactly("e", "inner2");
-}
+    assertThat(handle.get(TIMEOUT)).isEqualTo("false");
+    assertThat(durable().handle("inner2").get(TIMEOUT)).isEqualTo("x");
+    assertThat(durable().find(ExecutionSearch.all()))
+        .extracting(Summary::id)
+        .containsExactly("e", "inner2");
+  }
 
-@Test void an_action_that_writes_on_a_second_connection_fails_with_advice() {
-DataSource other = pool("busy_timeout=1", 1);
-assertFails(transact(fixture.pool, connection -> { try (Connection second = other.getConnection()) { execute(second, "DELETE FROM durable_queue"); } return ""; }))
-.withMessageContaining("SQLite has only one writer");
-}
+  @Test
+  void an_action_that_writes_on_a_second_connection_fails_with_advice() {
+    DataSource other = pool("busy_timeout=1", 1);
+    assertFails(
+            transact(
+                fixture.pool,
+                connection -> {
+                  try (Connection second = other.getConnection()) {
+                    execute(second, "DELETE FROM durable_queue");
+                  }
+                  return "";
+                }))
+        .withMessageContaining("SQLite has only one writer");
+  }
 
-@Test void an_action_that_ignores_a_rollback_is_not_recorded_as_done() {
-assertFails(transact(fixture.pool, connection -> {
-assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "INSERT OR ROLLBACK INTO durable_queue VALUES ('a'), ('a')"));
-return "done"; })).withMessageContaining("transaction ended during the action");
-}
+  @Test
+  void an_action_that_ignores_a_rollback_is_not_recorded_as_done() {
+    assertFails(
+            transact(
+                fixture.pool,
+                connection -> {
+                  assertThatExceptionOfType(SQLException.class)
+                      .isThrownBy(
+                          () ->
+                              execute(
+                                  connection,
+                                  "INSERT OR ROLLBACK INTO durable_queue VALUES ('a'), ('a')"));
+                  return "done";
+                }))
+        .withMessageContaining("transaction ended during the action");
+  }
 
-@Test void an_unsuitable_database_is_refused_by_name(@TempDir Path folder) {
-DatabaseMetaData mysql = JdbcProxies.proxy(DatabaseMetaData.class, (proxy, method, arguments) -> "MySQL");
-assertRefused(JdbcProxies.source(() -> JdbcProxies.intercepting(Connection.class, fixture.pool.getConnection(), (method, original) -> method.equals("getMetaData") ? mysql : original.call())), "do not support the database MySQL");
-assertRefused(fixture.hikari("jdbc:sqlite::memory:", config -> {}), "use a file");
-assertRefused(Durable.sqlite(folder.resolve("missing/orders.db")), "orders.db cannot be opened");
-}
+  @Test
+  void an_unsuitable_database_is_refused_by_name(@TempDir Path folder) {
+    DatabaseMetaData mysql =
+        JdbcProxies.proxy(DatabaseMetaData.class, (proxy, method, arguments) -> "MySQL");
+    assertRefused(
+        JdbcProxies.source(
+            () ->
+                JdbcProxies.intercepting(
+                    Connection.class,
+                    fixture.pool.getConnection(),
+                    (method, original) -> method.equals("getMetaData") ? mysql : original.call())),
+        "do not support the database MySQL");
+    assertRefused(fixture.hikari("jdbc:sqlite::memory:", config -> {}), "use a file");
+    assertRefused(
+        Durable.sqlite(folder.resolve("missing/orders.db")), "orders.db cannot be opened");
+  }
 
-private void assertRefused(DataSource source, String why) {
-assertThatExceptionOfType(DatabaseException.class).isThrownBy(fixture.on(source)::start).withMessageContaining(why);
-}
+  private void assertRefused(DataSource source, String why) {
+    assertThatExceptionOfType(DatabaseException.class)
+        .isThrownBy(fixture.on(source)::start)
+        .withMessageContaining(why);
+  }
 }

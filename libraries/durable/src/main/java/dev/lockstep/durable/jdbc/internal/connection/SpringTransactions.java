@@ -71,9 +71,14 @@ final class SpringTransactions {
 
   /** Returns the connection that Spring has bound to this thread for a data source, or null. */
   @SuppressWarnings("ReferenceEquality") // A minimal proxy of a data source may lack hashCode.
-@Nullable Connection boundConnection(DataSource database) throws SQLException {
+  @Nullable Connection boundConnection(DataSource database) throws SQLException {
     try {
-      for (Map.Entry<?, ?> resource : ((Map<?, ?>) resources.invoke(null)).entrySet()) { if (resource.getKey() == database) { return connectionOf(resource.getValue()); } } return null;
+      for (Map.Entry<?, ?> resource : ((Map<?, ?>) resources.invoke(null)).entrySet()) {
+        if (resource.getKey() == database) {
+          return connectionOf(resource.getValue());
+        }
+      }
+      return null;
     } catch (ReflectiveOperationException e) {
       throw failure(e);
     }

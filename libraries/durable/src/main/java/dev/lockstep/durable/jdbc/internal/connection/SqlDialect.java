@@ -43,8 +43,10 @@ public enum SqlDialect {
 
   static final String LOCK_TIMEOUT = "55P03";
 
-/** The SQL state of a statement that was cancelled, or has used up all the time that it may wait. */
-public static final String CANCELLED = "57014";
+  /**
+   * The SQL state of a statement that was cancelled, or has used up all the time that it may wait.
+   */
+  public static final String CANCELLED = "57014";
 
   /** The SQL states of H2 and PostgreSQL for a missing table. */
   private static final Set<String> NO_TABLE = Set.of("42S02", "42S03", "42S04", "42P01");
@@ -283,8 +285,12 @@ public static final String CANCELLED = "57014";
   public static boolean isPassing(SQLException e) {
     // A step holds SQLite's write lock, so only a second connection of the action can find it
     // taken.
-    return (isRolledBack(e) && !SqliteSession.isBusy(e))
-        || SHORTAGES.contains(String.valueOf(stateOf(e)));
+    return (isRolledBack(e) && !SqliteSession.isBusy(e)) || isShortage(e);
+  }
+
+  /** Returns whether the database lacks a resource, or cannot access its files. */
+  public static boolean isShortage(SQLException e) {
+    return SHORTAGES.contains(String.valueOf(stateOf(e)));
   }
 
   /**

@@ -188,7 +188,7 @@ final class SqliteSession {
         Thread.currentThread().isInterrupted()
             ? "the thread was interrupted while it waited for SQLite's write lock"
             : "another transaction has held SQLite's write lock for a minute. If that transaction"
-                  + " is waiting for this call, commit it before the call",
+                + " is waiting for this call, commit it before the call",
         SqlDialect.CANCELLED);
   }
 
