@@ -37,7 +37,7 @@ class H2FullDiskTest {
       FileChannel file = getBase().open(mode);
       return new FileBaseDefault() {
         @Override
-        public int write(ByteBuffer bytes, long position) throws IOException {
+        public synchronized int write(ByteBuffer bytes, long position) throws IOException {
           if (FAILS_NEXT_WRITE.getAndSet(false)) {
             throw new IOException("No space left on device");
           }
@@ -45,7 +45,7 @@ class H2FullDiskTest {
         }
 
         @Override
-        public int read(ByteBuffer bytes, long position) throws IOException {
+        public synchronized int read(ByteBuffer bytes, long position) throws IOException {
           return file.read(bytes, position);
         }
 
