@@ -128,7 +128,9 @@ public final class CounterexampleReview {
       reason = CheckCode.MEMORY_RAN_OUT.text();
     } catch (RuntimeException | StackOverflowError e) {
       reason =
-          isCancelled.getAsBoolean() ? "it was ended early" : undecidedBecauseOf(e).getMessage();
+          isCancelled.getAsBoolean()
+              ? CheckCode.ENDED_EARLY.text()
+              : undecidedBecauseOf(e).getMessage();
     }
     return Optional.of(
         StepChecker.noViolation(counts)
@@ -219,7 +221,7 @@ public final class CounterexampleReview {
       boolean isFull = false;
       for (long i = 0; i < round && !isFull && !graph.isExhausted(); i++) {
         if (isCancelled.getAsBoolean()) {
-          throw new UndecidedException("it was ended early");
+          throw new UndecidedException(CheckCode.ENDED_EARLY.text());
         }
         graph.grow();
         isFull = graph.size() > limit || graph.outsideOfConstraints() > MAX_UNCONSTRAINED_STATES;

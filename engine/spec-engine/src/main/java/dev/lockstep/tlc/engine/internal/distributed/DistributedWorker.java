@@ -107,7 +107,7 @@ public abstract class DistributedWorker implements CheckWorker.Run {
           return new Outcome(end.get(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS), states.sum());
         } catch (TimeoutException e) {
           if (job.stop().getAsBoolean()) {
-            end.complete(Optional.of("it was interrupted"));
+            end.complete(Optional.of(CheckCode.WAS_INTERRUPTED.text()));
           }
         }
       }
