@@ -14,7 +14,7 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-enum { WRITES_BETWEEN_SHORTAGES = 100, MAX_FAILED_WRITES = 3 };
+enum { MAX_WRITES_BETWEEN_SHORTAGES = 200, COUNTERS = 1021, MAX_FAILED_WRITES = 3 };
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static const char *folder, *shortages;
@@ -50,6 +50,16 @@ static void record(const char *kind, const char *name, long number, const void *
   if (writev(trace, parts, 2) != (ssize_t) (length + size)) abort();
 }
 
+/* Counts the writes of each file separately, so that every busy file meets a shortage. */
+static int is_shortage_due(const char *name) {
+  static int writes_left[COUNTERS];
+  unsigned hash = 0;
+  while (*name) hash = 31 * hash + *name++;
+  int *left = &writes_left[hash % COUNTERS];
+  if (*left == 0) *left = 1 + rand_r(&seed) % MAX_WRITES_BETWEEN_SHORTAGES;
+  return --*left == 0;
+}
+
 ssize_t pwrite64(int fd, const void *data, size_t size, off64_t offset) {
   char path[PATH_MAX];
   const char *name = name_of_descriptor(fd, path);
@@ -61,7 +71,7 @@ ssize_t pwrite64(int fd, const void *data, size_t size, off64_t offset) {
     record("FULL", name, offset, NULL, 0);
     errno = ENOSPC;
   } else {
-    if (access(shortages, F_OK) == 0 && rand_r(&seed) % WRITES_BETWEEN_SHORTAGES == 0) {
+    if (access(shortages, F_OK) == 0 && is_shortage_due(name)) {
       failures_left = 1 + rand_r(&seed) % MAX_FAILED_WRITES;
       size = (size + 1) / 2;
     }
