@@ -11,10 +11,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Result;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -260,6 +267,104 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage("dev.lockstep.tlc.engine..").and(resideOutsideOfPackages(allowed)))
+        .check(CLASSES);
+  }
+
+  @Test
+  void no_thread_inherits_a_setting() {
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .areAssignableTo(InheritableThreadLocal.class)
+        .check(CLASSES);
+  }
+
+  @Test
+  void the_command_has_no_results_of_its_own() {
+    noClasses().that(inModule("cli")).should().implement(Result.class).check(CLASSES);
+  }
+
+  @Test
+  void only_the_assessment_makes_a_strict_check_inconclusive() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Assessment.class)
+        .should()
+        .callMethod(Assessment.Reason.class, "with", String.class)
+        .check(CLASSES);
+  }
+
+  /** A direct call would bypass the defaults and the warnings of a request. */
+  @ParameterizedTest
+  @CsvSource({
+    "tlc.ModelChecker,                               check|search",
+    "corpus.LogValidator,                            validate",
+    "validation.Validator,                           validate",
+    "driver.Trial,                                   run",
+    "history.linearizability.LinearizabilityChecker, check|explain",
+    "history.transaction.IsolationChecker,           check",
+    "history.session.SessionChecker,                 check",
+    "history.workload.WorkloadChecker,               check"
+  })
+  void the_entry_points_start_checks_only_through_requests(String checker, String methods) {
+    List<JavaMethodCall> calls =
+        CLASSES.get("dev.lockstep." + checker).getMethodCallsToSelf().stream()
+            .filter(call -> call.getName().matches(methods))
+            .toList();
+
+    assertThat(calls)
+        .isNotEmpty()
+        .noneMatch(
+            call ->
+                call.getOriginOwner()
+                    .getName()
+                    .matches("dev\\.lockstep\\.(cli|junit|testbed|cluster)\\..*"));
+  }
+
+  /** A copy of a collection would lose whatever a subclass holds besides the elements. */
+  @Test
+  void the_checkers_of_logs_histories_and_code_define_no_collections() {
+    noClasses()
+        .that(
+            inModule("histories")
+                .or(inModule("trace-validation"))
+                .or(inModule("kit"))
+                .or(inModule("cluster")))
+        .should()
+        .beAssignableTo(Collection.class)
+        .orShould()
+        .beAssignableTo(Map.class)
+        .check(CLASSES);
+  }
+
+  /** Bytecode does not show where a string comes from, so this test looks at single lines. */
+  @Test
+  void the_text_of_a_reason_or_warning_is_never_searched() {
+    Set<String> searches =
+        Set.of("contains", "startsWith", "endsWith", "matches", "indexOf", "equals");
+
+    assertThat(CLASSES.get(Diagnostic.class).getMethod("text").getCallsOfSelf())
+        .isNotEmpty()
+        .noneMatch(
+            read ->
+                read.getOrigin().getMethodCallsFromSelf().stream()
+                    .filter(call -> call.getLineNumber() == read.getLineNumber())
+                    .filter(call -> call.getTargetOwner().isEquivalentTo(String.class))
+                    .anyMatch(call -> searches.contains(call.getName())));
+  }
+
+  /** The package {@code loading} only words the errors in files, all of which are bad input. */
+  @Test
+  void only_one_class_classifies_the_errors_of_tlc() {
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("TlcErrors")
+        .and()
+        .resideOutsideOfPackage("dev.lockstep.tlc.engine.internal.loading")
+        .should()
+        .callMethod("tlc2.tool.EvalException", "getErrorCode")
+        .orShould()
+        .getField("util.Assert$TLCRuntimeException", "errorCode")
         .check(CLASSES);
   }
 

@@ -2,7 +2,7 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.cli.internal.option.StrictOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Checks that every verb with a verdict, including future ones, gets {@code --strict} from the
- * shared {@code VerdictRule}.
+ * shared {@code StrictOption}.
  */
 class StrictOptionTest {
 
@@ -45,13 +45,13 @@ class StrictOptionTest {
               String name = verb.name();
               assertThat(verb.optionsMap()).as("the options of %s", name).containsKey("--strict");
               assertThat(name.equals(MUTANTS) || usesRule(verb))
-                  .as("%s has the mixin VerdictRule", name)
+                  .as("%s has the mixin StrictOption", name)
                   .isTrue();
             });
   }
 
   private static boolean usesRule(CommandSpec command) {
-    return command.userObject() instanceof VerdictRule
+    return command.userObject() instanceof StrictOption
         || command.mixins().values().stream().anyMatch(StrictOptionTest::usesRule);
   }
 }

@@ -19,11 +19,11 @@ import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.check.CheckRunner;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.mutants.MutationRunner;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.prove.ProveCommand;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextStyle;
@@ -164,7 +164,7 @@ public final class PinCommand implements Callable<Integer> {
           "The number of checks that run at the same time (default: one for each processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   /** The source of the catalog, which tests can replace. */
   Supplier<Catalog> catalog = Catalog::load;
@@ -235,10 +235,8 @@ public final class PinCommand implements Callable<Integer> {
       pinTableOfProofs(folder(catalog, protocols.getFirst()));
     }
     Assessment assessment =
-        CatalogWarning.assess(
-                Verdict.worstOf(verdicts),
-                found.stream().flatMap(ProtocolResult::warnings).toList())
-            .strict(rule.isStrict());
+        strictness.assess(
+            Verdict.worstOf(verdicts), found.stream().flatMap(ProtocolResult::warnings).toList());
     if (output.isJson()) {
       output.print(document(assessment, found));
     } else if (assessment.reason().isPresent()) {

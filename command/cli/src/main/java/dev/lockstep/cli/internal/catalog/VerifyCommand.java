@@ -10,10 +10,10 @@ import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextStyle;
@@ -126,7 +126,7 @@ public final class VerifyCommand implements Callable<Integer> {
           "The number of checks that run at the same time (default: one for each processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Override
   public Integer call() throws InputException, InterruptedException {
@@ -164,8 +164,7 @@ public final class VerifyCommand implements Callable<Integer> {
                   "`lockstep list` will not show these results, because they cannot be saved: ")
               + e.getMessage());
     }
-    Assessment assessment =
-        CatalogWarning.assess(worst(answers), warnings(answers)).strict(rule.isStrict());
+    Assessment assessment = strictness.assess(worst(answers), warnings(answers));
     if (output.isJson()) {
       ObjectNode document = document(assessment, answers, elapsed);
       ObjectNode proofs = document.putObject("proofs");

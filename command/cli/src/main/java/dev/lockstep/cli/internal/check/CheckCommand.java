@@ -19,11 +19,11 @@ import dev.lockstep.check.internal.SearchDefaults;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.ReportFile;
 import dev.lockstep.cli.internal.option.SpecOptions;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.report.internal.check.CheckReport;
 import dev.lockstep.tlc.CheckException;
@@ -131,7 +131,7 @@ public final class CheckCommand implements Callable<Integer> {
       description = "Allow the spec to start programs with the operators of IOUtils.")
   boolean allowPrograms;
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Option(
       names = "--engine",
@@ -220,7 +220,7 @@ public final class CheckCommand implements Callable<Integer> {
 
   private CheckRequest commonRequest() throws InputException, SpecException {
     CheckRequest.Builder common =
-        CheckRequest.builder().strict(rule.isStrict()).cleanup(cleanups::add);
+        CheckRequest.builder().strict(strictness.isStrict()).cleanup(cleanups::add);
     engine.ifPresent(common::engine);
     symmetry.addTo(common, output);
     if (noDeadlock) {

@@ -5,11 +5,11 @@ import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.cluster.internal.analysis.ClusterResult;
 import dev.lockstep.cluster.internal.analysis.RunJudge;
 import dev.lockstep.cluster.internal.analysis.SavedRun;
@@ -86,7 +86,7 @@ public sealed class ClusterCommand implements Callable<Integer> permits Maelstro
           "The time limit for each verdict, after which it is inconclusive (default: 120).")
   long budgetSeconds = 120;
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Mixin OpenOption opening = new OpenOption();
 
@@ -205,7 +205,8 @@ public sealed class ClusterCommand implements Callable<Integer> permits Maelstro
   }
 
   private ClusterResult combine(SavedRun run, Map<String, Judgement> checks) {
-    return ClusterResult.of(run, checks, !judging.consistencyModels.isEmpty(), rule.isStrict());
+    return ClusterResult.of(
+        run, checks, !judging.consistencyModels.isEmpty(), strictness.isStrict());
   }
 
   private static Verdict verdictOf(ClusterResult result) {

@@ -12,11 +12,11 @@ import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.conformance.Binding;
@@ -140,7 +140,7 @@ public final class ConformCommand implements Callable<Integer> {
   @Option(names = "--step", description = "With --replay, wait for Enter after each step.")
   boolean step;
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   /** Whether a scenario has been written. Only the first difference is saved. */
   private boolean scenarioIsWritten;
@@ -198,11 +198,11 @@ public final class ConformCommand implements Callable<Integer> {
   }
 
   private int conclude(Protocol chosen, List<ConformanceReport> reports, List<Model> remaining) {
-    AssessedVerdict assessment =
-        rule.assess(
+    Assessment assessment =
+        strictness.assess(
             worst(reports, remaining),
             reports.isEmpty() ? List.of("no model was compared with the code") : List.of());
-    Verdict verdict = assessment.verdict();
+    Verdict verdict = Verdicts.of(assessment.outcome());
     List<String> names = remaining.stream().map(Model::name).toList();
     if (output.isJson()) {
       ObjectNode document = document(chosen, reports, assessment);
@@ -219,7 +219,7 @@ public final class ConformCommand implements Callable<Integer> {
           assessment.reason().isPresent()
               ? assessment.toText(output.style())
               : summaryLine(reports, verdict));
-      WarningPrinter.print(output, "", assessment.warnings());
+      WarningPrinter.print(output, "", assessment.warningTexts());
     }
     return verdict.exitCode();
   }
@@ -237,7 +237,8 @@ public final class ConformCommand implements Callable<Integer> {
       throws Exception {
     try (LoadedModel<M> loaded =
         ScenarioReplay.model(scenario, file, specs, models, code.binding())) {
-      return ScenarioReplay.replay(loaded, code.cluster(loaded), scenario, output, step, rule);
+      return ScenarioReplay.replay(
+          loaded, code.cluster(loaded), scenario, output, step, strictness);
     }
   }
 
@@ -417,10 +418,10 @@ public final class ConformCommand implements Callable<Integer> {
   }
 
   private ObjectNode document(
-      Protocol chosen, List<ConformanceReport> reports, AssessedVerdict assessment) {
+      Protocol chosen, List<ConformanceReport> reports, Assessment assessment) {
     ObjectNode document = assessment.addTo(output.document()).put("protocol", chosen.name());
     mutant.ifPresent(id -> document.put("mutant", id));
-    if (assessment.verdict() == Verdict.INCONCLUSIVE) {
+    if (Verdicts.of(assessment.outcome()) == Verdict.INCONCLUSIVE) {
       files.savedCheckpoint().ifPresent(file -> document.put("checkpoint", file.toString()));
     }
     if (scenarioIsWritten) {

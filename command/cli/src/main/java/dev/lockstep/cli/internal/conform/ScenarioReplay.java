@@ -7,10 +7,10 @@ import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.StepPrompt;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.conformance.Binding;
@@ -22,6 +22,7 @@ import dev.lockstep.conformance.ReplayText;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.output.ValueJson;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceException;
@@ -90,7 +91,7 @@ final class ScenarioReplay {
       Scenario scenario,
       CommandOutput output,
       boolean step,
-      VerdictRule rule)
+      StrictOption strictness)
       throws SpecException {
     Replay<M> replay = loaded.replay(cluster, scenario);
     ObjectNode document = output.document(Verdict.HOLDS);
@@ -107,11 +108,11 @@ final class ScenarioReplay {
       ReplayText.lines(stage.get()).forEach(output::line);
       pause.awaitEnter();
     }
-    AssessedVerdict assessment =
-        rule.assess(
+    Assessment assessment =
+        strictness.assess(
             replay.verdict(),
             replay.verdict() == Verdict.HOLDS ? notReplayed(scenario, last) : List.of());
-    Verdict verdict = assessment.verdict();
+    Verdict verdict = Verdicts.of(assessment.outcome());
     if (output.isJson()) {
       output.print(assessment.addTo(document));
     } else {
@@ -123,7 +124,7 @@ final class ScenarioReplay {
                 case VIOLATED -> ": code and spec differ";
                 case INCONCLUSIVE -> "";
               });
-      WarningPrinter.print(output, "", assessment.warnings());
+      WarningPrinter.print(output, "", assessment.warningTexts());
     }
     return verdict.exitCode();
   }

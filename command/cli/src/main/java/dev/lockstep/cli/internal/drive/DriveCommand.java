@@ -7,12 +7,12 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.option.ReportFile;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.output.StepPrompt;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.driver.CommandLine;
@@ -137,7 +137,7 @@ public final class DriveCommand implements Callable<Integer> {
       description = "Do not try the steps that the spec forbids.")
   boolean noForbiddenSteps;
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Option(
       names = "--may-refuse",
@@ -267,7 +267,7 @@ public final class DriveCommand implements Callable<Integer> {
         .freedom(Freedom.of(mayRefuse, mayAccept))
         .probe(!noForbiddenSteps)
         .keepGoing(keepGoing)
-        .strict(rule.isStrict());
+        .strict(strictness.isStrict());
   }
 
   private CommandLine commandLine(List<String> command) throws InputException {

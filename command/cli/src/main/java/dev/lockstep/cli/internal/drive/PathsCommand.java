@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Outcome;
@@ -93,7 +93,7 @@ public final class PathsCommand implements Callable<Integer> {
   @Option(names = "--out", paramLabel = "FILE", description = "Write the runs to FILE.")
   Optional<Path> out = Optional.empty();
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   private boolean isWritten;
 
@@ -131,7 +131,7 @@ public final class PathsCommand implements Callable<Integer> {
         }
       }
       Outcome outcome = graph.exhausted().isPresent() ? Outcome.INCONCLUSIVE : Outcome.HOLDS;
-      Assessment assessment = Assessment.of(outcome, warnings(model)).strict(rule.isStrict());
+      Assessment assessment = Assessment.of(outcome, warnings(model)).strict(strictness.isStrict());
       show(model, covering, assessment);
       return Verdicts.of(assessment.outcome()).exitCode();
     }

@@ -8,10 +8,10 @@ import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
 import dev.lockstep.cli.internal.option.OutputFile;
 import dev.lockstep.cli.internal.option.SpecOptions;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.history.Fault;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
@@ -200,7 +200,7 @@ public final class HistoryCommand implements Callable<Integer> {
           "The number of keys that are checked at the same time (default: one for each processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Mixin CommandOutput output;
 
@@ -222,7 +222,7 @@ public final class HistoryCommand implements Callable<Integer> {
         (independent ? builder.keys(Keys.PAIR) : builder)
             .budget(new Budget(budgetStates, Duration.ofSeconds(budgetSeconds)))
             .threads(jobs)
-            .strict(rule.isStrict())
+            .strict(strictness.isStrict())
             .build();
     List<HistoryResult> results = Collections.synchronizedList(new ArrayList<>());
     List<InputException> errors = Collections.synchronizedList(new ArrayList<>());

@@ -15,10 +15,10 @@ import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.SpecOptions;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferenceRun;
@@ -87,7 +87,7 @@ public final class ProveCommand implements Callable<Integer> {
 
   @Mixin SpecOptions specOptions;
 
-  @Mixin VerdictRule rule;
+  @Mixin StrictOption strictness;
 
   @Mixin InferenceOptions inference;
 
@@ -241,7 +241,7 @@ public final class ProveCommand implements Callable<Integer> {
     ProofRequest.Builder request =
         ProofRequest.builder(source)
             .name(name)
-            .strict(rule.isStrict())
+            .strict(strictness.isStrict())
             .effort(effort)
             .seed(seed)
             .jobs(jobs)

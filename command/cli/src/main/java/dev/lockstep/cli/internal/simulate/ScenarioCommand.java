@@ -8,10 +8,10 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.UsageHints;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.TextTable;
@@ -24,6 +24,7 @@ import dev.lockstep.scenario.ScenarioException;
 import dev.lockstep.simulation.Subjects;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.SavedText;
 import dev.lockstep.trace.WholeFile;
 import java.io.EOFException;
@@ -89,7 +90,7 @@ public final class ScenarioCommand implements Callable<Integer> {
       description = "Choose each step yourself. With SCENARIO, continue from its end.")
   boolean play;
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Override
   public Integer call() throws Exception {
@@ -119,14 +120,15 @@ public final class ScenarioCommand implements Callable<Integer> {
         played.differences().stream()
             .filter(difference -> !write && !difference.expected().isEmpty())
             .toList();
-    AssessedVerdict assessment =
-        rule.assess(differences.isEmpty() ? Verdict.HOLDS : Verdict.VIOLATED, warnings(played));
+    Assessment assessment =
+        strictness.assess(
+            differences.isEmpty() ? Verdict.HOLDS : Verdict.VIOLATED, warnings(played));
     if (output.isJson()) {
       output.print(document(played, differences, assessment));
     } else {
       show(played, differences, assessment);
     }
-    return assessment.verdict().exitCode();
+    return Verdicts.of(assessment.outcome()).exitCode();
   }
 
   /**
@@ -235,7 +237,7 @@ public final class ScenarioCommand implements Callable<Integer> {
   }
 
   private ObjectNode document(
-      Played played, List<Played.Difference> differences, AssessedVerdict assessment) {
+      Played played, List<Played.Difference> differences, Assessment assessment) {
     ObjectNode document = assessment.addTo(output.document()).put("protocol", protocol);
     document.put("scenario", scenario);
     ArrayNode steps = document.putArray("commands");
@@ -255,8 +257,7 @@ public final class ScenarioCommand implements Callable<Integer> {
     return document;
   }
 
-  private void show(
-      Played played, List<Played.Difference> differences, AssessedVerdict assessment) {
+  private void show(Played played, List<Played.Difference> differences, Assessment assessment) {
     output.out().print(played.text());
     output.line("");
     TextStyle style = output.style();
@@ -273,6 +274,6 @@ public final class ScenarioCommand implements Callable<Integer> {
                 style.strong(String.valueOf(scenario)),
                 assessment.toText(style),
                 TextFormats.number(played.results().size())));
-    WarningPrinter.print(output, "", assessment.warnings());
+    WarningPrinter.print(output, "", assessment.warningTexts());
   }
 }

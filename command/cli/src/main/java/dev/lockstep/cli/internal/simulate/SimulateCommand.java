@@ -10,11 +10,11 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.error.UsageHints;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.conformance.SpecInvariants;
 import dev.lockstep.diagram.Roles;
@@ -34,6 +34,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.BackgroundWork;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,7 +181,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + " processor).")
   int jobs = Runtime.getRuntime().availableProcessors();
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @ArgGroup(validate = false, heading = "%nFaults, each with a rate from 0 (off) to 1:%n")
   FaultOptions faultOptions = new FaultOptions();
@@ -251,13 +252,13 @@ public final class SimulateCommand implements Callable<Integer> {
                 uncheckedProperties(
                     files, simulation, Configuration.INVARIANT, Configuration.PROPERTY),
                 interruption);
-        AssessedVerdict assessment = rule.assess(report.verdict(), warnings);
+        Assessment assessment = strictness.assess(report.verdict(), warnings);
         if (output.isJson()) {
           output.print(SimulationJson.document(assessment.addTo(output.document()), report));
         } else {
           new SimulationText(output).show(report, assessment);
         }
-        return assessment.verdict().exitCode();
+        return Verdicts.of(assessment.outcome()).exitCode();
       }
     }
   }
@@ -303,9 +304,9 @@ public final class SimulateCommand implements Callable<Integer> {
             ? SimulatedRunText.of(simulation, spec, usedSeed, onlyRun)
             : SimulatedRunText.choose(simulation, spec, usedSeed, runs);
     String again = repeatCommand(usedSeed, shown.number()) + " --show";
-    AssessedVerdict assessment = rule.assess(shown.verdict(), warnings);
+    Assessment assessment = strictness.assess(shown.verdict(), warnings);
     shown.show(output, assessment, protocol, usedSeed, Roles.of(known.diagram(), spec), again);
-    return assessment.verdict();
+    return Verdicts.of(assessment.outcome());
   }
 
   /** Returns the user's seed, or else a random one, so that each invocation explores new runs. */

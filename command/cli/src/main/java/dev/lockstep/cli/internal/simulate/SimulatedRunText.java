@@ -1,7 +1,7 @@
 package dev.lockstep.cli.internal.simulate;
 
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.ChangeTable;
@@ -103,7 +103,7 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
    */
   void show(
       CommandOutput output,
-      AssessedVerdict assessment,
+      Assessment assessment,
       String protocol,
       long seed,
       Roles roles,
@@ -119,7 +119,7 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
                 SimulationText.outcome(subject, result.outcome()),
                 TextFormats.number(result.steps()),
                 TextFormats.number(Math.round(result.micros() / 1000.0))));
-    WarningPrinter.print(output, "", assessment.warnings());
+    WarningPrinter.print(output, "", assessment.warningTexts());
     output.line("");
     lines(roles, output.columns()).forEach(output::line);
     result

@@ -2,7 +2,7 @@ package dev.lockstep.cli.internal.simulate;
 
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.cli.internal.verdict.AssessedVerdict;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.TextTable;
@@ -48,7 +48,7 @@ final class SimulationText {
     this.output = output;
   }
 
-  <M> void show(SimulationReport<M> report, AssessedVerdict assessment) {
+  <M> void show(SimulationReport<M> report, Assessment assessment) {
     Summary<M> summary = report.summary();
     TextStyle style = output.style();
     output.line(
@@ -59,7 +59,7 @@ final class SimulationText {
                 TextFormats.count(summary.runs(), "run"),
                 report.campaign().seed(),
                 TextFormats.number(summary.steps())));
-    WarningPrinter.print(output, "", assessment.warnings());
+    WarningPrinter.print(output, "", assessment.warningTexts());
     output.line("  outcomes  " + outcomes(report));
     output.line("  actions   " + coverage(report));
     output.line("  checked   " + String.join(", ", report.checked()));

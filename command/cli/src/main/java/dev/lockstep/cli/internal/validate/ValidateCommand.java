@@ -8,9 +8,9 @@ import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
 import dev.lockstep.cli.internal.option.OutputFile;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.PhaseTracker;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.corpus.LogFiles;
 import dev.lockstep.logcheck.internal.LogResult;
 import dev.lockstep.logcheck.internal.LogValidation;
@@ -89,7 +89,7 @@ public final class ValidateCommand implements Callable<Integer> {
 
   @Mixin TraceOptions input;
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Option(
       names = "--merge",
@@ -211,7 +211,7 @@ public final class ValidateCommand implements Callable<Integer> {
         input
             .request(specs, files.logs())
             .jobs(jobs)
-            .strict(rule.isStrict())
+            .strict(strictness.isStrict())
             .drawsRuns(report.isPresent());
     analyses.coverageCollector().ifPresent(request::coverage);
     if (merge) {

@@ -3,10 +3,10 @@ package dev.lockstep.cli.internal.validate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.causality.Order;
 import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
-import dev.lockstep.cli.internal.verdict.VerdictRule;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.logcheck.internal.InputFormat;
 import dev.lockstep.logcheck.internal.LogWatch;
@@ -62,7 +62,7 @@ public final class WatchCommand implements Callable<Integer> {
 
   @Mixin TraceOptions input;
 
-  @Mixin VerdictRule rule = new VerdictRule();
+  @Mixin StrictOption strictness = new StrictOption();
 
   @Option(
       names = {"--idle-timeout", "--patience"},
@@ -114,7 +114,7 @@ public final class WatchCommand implements Callable<Integer> {
           input
               .request(specs, logs.stream().map(Path::of).toList())
               .maxTime(output.phases().budget().orElse(NO_TIME_LIMIT))
-              .strict(rule.isStrict());
+              .strict(strictness.isStrict());
       if (merge) {
         request.merge(Order.LAMPORT);
       }

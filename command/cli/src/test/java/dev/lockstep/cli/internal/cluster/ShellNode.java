@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Shell scripts that act as nodes of the echo workload, and methods to run a cluster of them. */
-final class ShellNode {
+public final class ShellNode {
 
   /**
    * A script that defines {@code reply}, which responds to the request in {@code $line}, and then
    * responds to the init request.
    */
-  static final String INIT =
+  public static final String INIT =
       """
       reply() {
         printf '%s\\n' "$line" |
@@ -21,7 +21,7 @@ final class ShellNode {
       read -r line; reply
       """;
 
-  static final String SERVE = "\nwhile read -r line; do reply; done";
+  public static final String SERVE = "\nwhile read -r line; do reply; done";
 
   private ShellNode() {}
 
@@ -50,7 +50,7 @@ final class ShellNode {
     return words;
   }
 
-  static CommandRun run(Path out, String script, String... options) {
+  public static CommandRun run(Path out, String script, String... options) {
     return CommandRun.of(arguments(out, script, options));
   }
 }

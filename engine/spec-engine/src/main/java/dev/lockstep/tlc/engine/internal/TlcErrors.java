@@ -104,6 +104,15 @@ public final class TlcErrors {
     return code;
   }
 
+  /** Returns the code under which TLC reports the exception that has ended a check. */
+  public static int causeCode(@Nullable Throwable failure) {
+    return switch (failure) {
+      case EvalException inOperator -> inOperator.getErrorCode();
+      case StackOverflowError overflow -> EC.SYSTEM_STACK_OVERFLOW;
+      case null, default -> EC.GENERAL;
+    };
+  }
+
   private static @Nullable Throwable causeOf(Throwable failure) {
     return failure instanceof FingerprintException inValue
         ? inValue.getRootCause()

@@ -298,12 +298,7 @@ public final class TlcDescriptions {
         !failures.isEmpty()
             && !tool.livenessIsTrue()
             && EvaluationFailure.isSafetyEvaluable(tool, run);
-    int causeCode =
-        switch (failure) {
-          case EvalException inOperator -> inOperator.getErrorCode();
-          case StackOverflowError overflow -> EC.SYSTEM_STACK_OVERFLOW;
-          case null, default -> EC.GENERAL;
-        };
+    int causeCode = TlcErrors.causeCode(failure);
     // TLC repeats an error with its context, and that message contains the others.
     Optional<String> main =
         messages.stream()

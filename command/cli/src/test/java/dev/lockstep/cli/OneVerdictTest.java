@@ -1,0 +1,437 @@
+package dev.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.lockstep.check.internal.ModelChecks;
+import dev.lockstep.cli.internal.cluster.ShellNode;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.common.internal.result.Result;
+import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.driver.Arguments;
+import dev.lockstep.driver.Implementation;
+import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.Trial;
+import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.TrialReport;
+import dev.lockstep.driver.internal.run.DriveRequest;
+import dev.lockstep.history.History;
+import dev.lockstep.history.HistoryReader;
+import dev.lockstep.history.Keys;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.check.HistoryRequest;
+import dev.lockstep.history.linearizability.Budget;
+import dev.lockstep.history.linearizability.LinearizabilityChecker;
+import dev.lockstep.history.model.Model;
+import dev.lockstep.junit.FollowsSpec;
+import dev.lockstep.junit.SpecTest;
+import dev.lockstep.logcheck.internal.LogValidation;
+import dev.lockstep.logcheck.internal.ValidationRequest;
+import dev.lockstep.mapping.Mapping;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.prover.internal.request.ProofRequest;
+import dev.lockstep.prover.internal.request.Prover;
+import dev.lockstep.prover.internal.run.ProofSource;
+import dev.lockstep.search.SearchOptions;
+import dev.lockstep.testbed.Client;
+import dev.lockstep.testbed.Fault;
+import dev.lockstep.testbed.Library;
+import dev.lockstep.testbed.Node;
+import dev.lockstep.testbed.TestBed;
+import dev.lockstep.testbed.TestBedResult;
+import dev.lockstep.tlc.Engine;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.trace.TraceReader;
+import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.Validation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Gives tables of inputs to every entry point: the request, the command with and without {@code
+ * --strict}, the released classes, JUnit, the test bed and {@code cluster}. All must give the same
+ * verdict and warnings. Each row has the verdict, and the codes of its reason and warnings.
+ */
+@Tag("ci")
+final class OneVerdictTest {
+
+  private static final String OWNERS =
+      """
+      ---- MODULE Owners ----
+      VARIABLE owners
+      Init == owners = {}
+      Claim(n) == owners' = owners \\cup {n}
+      Next == \\E n \\in {"n1", "n2"} : Claim(n)
+      Spec == Init /\\ [][Next]_owners
+      OneOwner == \\A a, b \\in owners : a = b
+      Stable == [][owners = {}]_owners
+      Owned == <>(owners # {})
+      ====
+      """;
+
+  private static final String COUNTER =
+      """
+      ---- MODULE Counter ----
+      EXTENDS Naturals, TLC, Apalache
+      VARIABLES x, n
+      Init == x = 0 /\\ n = 0
+      Step == x' = 1 - x /\\ n' = n + 1
+      Next == (n < 4 /\\ Step) \\/ UNCHANGED <<x, n>>
+      Asserting == Assert(n < 3, "buffer overflow: memory ran out") /\\ Step
+      Spec == Init /\\ [][Next]_<<x, n>>
+      TypeOK == x \\in 0..1 /\\ n \\in 0..4
+      Small == n < 3
+      Guessed == n \\in Nat /\\ Guess({1, 2}) = Guess({1, 2})
+      View == x
+      THEOREM Spec => []TypeOK
+      ====
+      """;
+
+  private static final String LAMP = "src/test/resources/one-verdict/Lamp.tla";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "NEXT Next INVARIANT TypeOK,          HOLDS",
+    "NEXT Next INVARIANT Small,           VIOLATED",
+    "NEXT Next PROPERTY Small,            HOLDS UNCHECKED_PROPERTY",
+    "NEXT Next INVARIANT Guessed,         HOLDS FIXED_CHOICE",
+    "NEXT Asserting VIEW View,            VIOLATED DOUBTFUL_REDUCTION"
+  })
+  void a_model_check_has_one_verdict(String config, String expected) throws Exception {
+    SpecSource source = write("Counter", COUNTER, "INIT Init " + config);
+    ModelChecker.Options options = ModelChecker.Options.deterministic();
+    for (Engine engine : List.of(Engine.AUTO, Engine.TLC)) {
+      CheckRequest.Builder request = CheckRequest.builder().options(options).engine(engine);
+      Assessment found =
+          assertRequest(
+              expected, strict -> ModelChecks.run(source, request.strict(strict).build()));
+
+      assertCommand(found, "check", specOption(source), "--workers=1", "--engine=" + engine);
+      ModelChecker.Result released =
+          ModelChecker.search(source, options, request.build().search(), engine).search().result();
+      assertSame(found, released.verdict(), released.warnings());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INVARIANT TypeOK, HOLDS",
+    "INVARIANT Small,  INCONCLUSIVE UNPROVED_PROPERTY UNPROVED_PROPERTY"
+  })
+  void a_proof_has_one_verdict(String config, String expected) throws Exception {
+    SpecSource source = write("Counter", COUNTER, "SPECIFICATION Spec " + config);
+    ProofRequest.Builder request = ProofRequest.builder(ProofSource.of(source));
+    Assessment found =
+        assertRequest(expected, strict -> Prover.prove(request.strict(strict).build()));
+
+    assertCommand(found, "prove", specOption(source));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INVARIANT OneOwner, n1 n2,      VIOLATED",
+    "PROPERTY Stable,    n1 n2 lost, VIOLATED",
+    "INVARIANT OneOwner, n1 lost n2, INCONCLUSIVE INCOMPLETE_LOG",
+    "PROPERTY Owned,     n1,         HOLDS UNOBSERVED_VARIABLES UNCHECKABLE_PROPERTIES"
+  })
+  void a_log_has_one_verdict(String formula, String claims, String expected) throws Exception {
+    SpecSource source = write("Owners", OWNERS, "SPECIFICATION Spec " + formula);
+    TestBedResult bed =
+        testBed(claims).messages(folder.resolve("Owners.tla")).schedule("claim").run();
+    Path log = bed.folder().resolve("messages.ndjson");
+
+    try (RunSpecs specs = RunSpecs.of(source, new TreeMap<>())) {
+      ValidationRequest.Builder request = ValidationRequest.of(specs).logs(List.of(log));
+      Assessment found =
+          assertRequest(expected, strict -> LogValidation.run(request.strict(strict).build()));
+
+      assertSame(found, bed.verdict(), warnings(bed.toString()));
+      assertCommand(found, "validate", specOption(source), log.toString());
+      assertCommand(found, "watch", "--idle-timeout=0", specOption(source), log.toString());
+      Validation released = released(specs, log, SearchOptions.DEFAULT.withInvariants(true));
+      assertSame(found, released.verdict(), released.warnings());
+      assertThat(released(specs, log, SearchOptions.DEFAULT).warnings())
+          .last()
+          .asString()
+          .contains("not checked", formula.split(" ", -1)[1]);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"INVARIANT OneOwner, VIOLATED", "PROPERTY Stable, VIOLATED", "PROPERTY Owned, HOLDS"})
+  void the_messages_of_a_cluster_have_one_verdict(String formula, Verdict expected)
+      throws Exception {
+    String spec = specOption(write("Owners", OWNERS, "SPECIFICATION Spec " + formula));
+    Path mapping =
+        Files.writeString(
+            folder.resolve("mapping.json"),
+            """
+            {"lockstep-mapping": 1, "layout": {"name": "body.type", "args": "body.args"},
+             "actions": {"init": null, "init_ok": null, "echo": null, "echo_ok": null}}
+            """);
+    String claims =
+        """
+        for n in n1 n2; do echo '{"src":"n0","dest":"c0","body":{"type":"Claim","args":["'$n'"]}}'; done
+        """;
+    Path run = folder.resolve("run");
+    CommandRun cluster =
+        ShellNode.run(run, ShellNode.INIT + claims + ShellNode.SERVE, spec, "--mapping=" + mapping);
+    CommandRun validate =
+        CommandRun.of(
+            "validate", spec, "--mapping=" + mapping, run.resolve("messages.jsonl").toString());
+
+    assertThat(cluster.exitCode()).as("%s", cluster).isEqualTo(expected.exitCode());
+    assertThat(validate.exitCode()).as("%s", validate).isEqualTo(expected.exitCode());
+    assertThat(warnings(cluster.out().replace("warning: messages: ", "warning: ")))
+        .containsAll(warnings(validate.out()));
+  }
+
+  /** One client has begun to write 1, and another reads. Each event ends with its time. */
+  @ParameterizedTest
+  @CsvSource({
+    "written 2; read 3; got 1 4, HOLDS",
+    "written 2; read 3; got null 4, VIOLATED",
+    "read 3; written 2; got null 4, INCONCLUSIVE DOUBTFUL_LOG OTHER_ORDER",
+    "written 2; read 2; got null 4, INCONCLUSIVE DOUBTFUL_LOG EQUAL_TIMES",
+    "written 2; read 3; got 1 4; cut, INCONCLUSIVE DOUBTFUL_LOG CUT_OFF",
+    "written 2; read 3; got null 4; cut, VIOLATED CUT_OFF"
+  })
+  void a_history_has_one_verdict(String events, String expected) throws Exception {
+    String log =
+        ("0 invoke write 1 1; " + events)
+            .replace("written", "0 ok write 1")
+            .replace("read", "1 invoke read null")
+            .replace("got", "1 ok read")
+            .replaceAll(
+                "(\\d) (\\w+) (\\w+) (\\w+) (\\d)(; )?",
+                "{\"process\":$1,\"type\":\"$2\",\"f\":\"$3\",\"value\":$4,\"time\":$5}\n")
+            .replace("cut", "{\"process\":1,\"ty");
+
+    assertHistory(expected, Files.writeString(folder.resolve("history.ndjson"), log));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', HOLDS", "never-written, VIOLATED"})
+  void the_history_of_a_test_bed_has_one_verdict(String read, String expected) throws Exception {
+    TestBedResult bed = testBed(read).history(Model.REGISTER).schedule("heal").run();
+    Assessment found = assertHistory(expected, bed.folder().resolve("history.ndjson"));
+
+    assertSame(found, bed.verdict(), warnings(bed.toString()));
+  }
+
+  private static Assessment assertHistory(String expected, Path log) throws Exception {
+    HistoryRequest.Builder request = HistoryRequest.linearizability(Model.REGISTER);
+    Assessment found = assertRequest(expected, strict -> request.strict(strict).build().check(log));
+    assertCommand(found, "history", "--model=register", log.toString());
+
+    History read = HistoryReader.read(log, Keys.FIELD);
+    History copy =
+        new History(
+            read.name(),
+            new ArrayList<>(read.operations()),
+            read.skipped(),
+            new ArrayList<>(read.warnings()));
+    LinearizabilityChecker released =
+        new LinearizabilityChecker(Model.REGISTER, Value.Nil.NIL, Budget.DEFAULT, 1);
+    assertThat(released.check(read).verdict().name()).isEqualTo(found.outcome().name());
+    assertThat(released.check(copy).verdict().name()).isEqualTo(found.outcome().name());
+    assertThat(request.strict(false).build().check(copy).assessment()).isEqualTo(found);
+    return found;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"none, HOLDS", "stuck, VIOLATED", "blind, HOLDS UNCONFIRMED_READ"})
+  void a_drive_has_one_verdict(String fault, String expected) throws Exception {
+    try (BoundedModel model =
+            BoundedModel.ofFiles(Path.of(LAMP), Path.of(LAMP.replace(".tla", ".cfg")), List.of());
+        Implementation code = Implementation.of(() -> new Lamp(fault), Duration.ofMinutes(1))) {
+      DriveRequest.Builder request = DriveRequest.builder().moreSteps(0);
+      Assessment found =
+          assertRequest(
+              expected, strict -> request.strict(strict).build().run(model, code, progress -> {}));
+
+      String script = LAMP.replace("Lamp.tla", "lamp.sh");
+      assertCommand(
+          found,
+          "drive",
+          "--spec=" + LAMP,
+          "--more-steps=0",
+          "--seed=0",
+          "--step-timeout=60",
+          "--",
+          "sh",
+          script,
+          fault);
+      TrialReport released =
+          Trial.run(model, code, TrialOptions.ALL.withMoreSteps(0), progress -> {});
+      assertSame(found, released.verdict(), released.warnings());
+
+      List<String> failures =
+          new Lamp(fault)
+              .followsTheSpec()
+              .map(test -> catchThrowable(test.getExecutable()::execute))
+              .filter(AssertionError.class::isInstance)
+              .map(Throwable::getMessage)
+              .toList();
+      assertThat(failures).hasSize(found.strict(true).outcome() == Outcome.HOLDS ? 0 : 1);
+      assertThat(String.join("", failures)).endsWith(String.join("; ", found.warningTexts()));
+    }
+  }
+
+  private interface Request {
+    Result run(boolean strict) throws Exception;
+  }
+
+  private static Assessment assertRequest(String expected, Request request) throws Exception {
+    Result result = request.run(false);
+    Assessment found = result.assessment();
+    String verdictAndCodes =
+        Stream.concat(found.reason().stream(), found.warnings().stream())
+            .map(each -> " " + each.code().name())
+            .collect(Collectors.joining("", found.outcome().name(), ""));
+
+    assertThat(verdictAndCodes).as("%s", result.text()).isEqualTo(expected);
+    assertThat(warnings(result.text())).isEqualTo(found.warningTexts());
+    assertThat(result.toJson().path("verdict").asText())
+        .isEqualToIgnoringCase(found.outcome().name());
+    assertThat(request.run(true).assessment()).isEqualTo(found.strict(true));
+    return found;
+  }
+
+  private static void assertCommand(Assessment found, String verb, String... arguments) {
+    for (boolean strict : List.of(false, true)) {
+      CommandRun run = CommandRun.of(strict ? List.of(verb, "--strict") : List.of(verb), arguments);
+      assertThat(run.exitCode())
+          .as("%s", run)
+          .isEqualTo(Verdicts.of(found.strict(strict).outcome()).exitCode());
+      assertThat(warnings(run.out())).isEqualTo(found.warningTexts());
+    }
+  }
+
+  private static void assertSame(Assessment found, Verdict verdict, List<String> warnings) {
+    assertThat(verdict).isEqualTo(Verdicts.of(found.outcome()));
+    assertThat(warnings).isEqualTo(found.warningTexts());
+  }
+
+  private SpecSource write(String name, String module, String config)
+      throws IOException, SpecException {
+    return SpecSource.ofFiles(
+        Files.writeString(folder.resolve(name + ".tla"), module),
+        Files.writeString(folder.resolve(name + ".cfg"), config),
+        List.of());
+  }
+
+  private String specOption(SpecSource source) {
+    return "--spec=" + folder.resolve(source.module() + ".tla");
+  }
+
+  private TestBed<Node> testBed(String names) {
+    return TestBed.of("owners", () -> new Claims(names))
+        .time(Duration.ZERO)
+        .shrinkTime(Duration.ZERO)
+        .output(folder);
+  }
+
+  private static Validation released(RunSpecs specs, Path log, SearchOptions options)
+      throws Exception {
+    return new LogValidator(specs, Mapping.NONE, options)
+        .validate("log", () -> TraceReader.open(log))
+        .runs()
+        .getFirst()
+        .validation();
+  }
+
+  private static List<String> warnings(String text) {
+    return Pattern.compile("warning: (.*)")
+        .matcher(text)
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+
+  /**
+   * Records a claim for each name, and answers reads with the names. It swallows the failure to
+   * record the name {@code lost}.
+   */
+  private record Claims(String names) implements Library<Node> {
+
+    @Override
+    public Node start(Node node) {
+      return node;
+    }
+
+    @Override
+    public void stop(Node node) {}
+
+    @Override
+    public void request(Node node, Client client) throws Exception {
+      client.call("read", null, null, () -> names.isEmpty() ? null : names);
+    }
+
+    @Override
+    public Map<String, Fault<Node>> faults() {
+      return Map.of("claim", faults -> claim(faults.server("n1")));
+    }
+
+    private void claim(Node node) {
+      for (String name : names.split(" ", -1)) {
+        try {
+          node.step("Claim", name.equals("lost") ? new Object() : name);
+        } catch (IllegalArgumentException e) {
+          assertThat(name).isEqualTo("lost");
+        }
+      }
+    }
+  }
+
+  /** The same implementation as {@code lamp.sh}. */
+  @FollowsSpec(spec = LAMP, moreSteps = 0, stepTimeoutMillis = 60_000, strict = true)
+  private static final class Lamp implements SpecTest {
+    private final String fault;
+    private long on;
+
+    Lamp(String fault) {
+      this.fault = fault;
+    }
+
+    @Override
+    public void init(Setup setup) {
+      on = 0;
+    }
+
+    @Override
+    public boolean step(String action, Arguments arguments) {
+      if (action.equals("Look")) {
+        return fault.equals("blind") || arguments.number(0) == on;
+      }
+      on = fault.equals("stuck") ? 1 : 1 - on;
+      return true;
+    }
+
+    @Override
+    public Map<String, ?> observe() {
+      return Map.of("on", on);
+    }
+  }
+}
