@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.tlc.ModelChecker.Result;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A spec that chooses at random")
 class RandomChoiceTest {
@@ -29,5 +32,38 @@ class RandomChoiceTest {
 
     assertThat(result.property()).contains("Few");
     assertThat(result.trace()).hasSize(6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Guess(BOOLEAN), Plain, Guess",
+    "C, Generated, Gen",
+    "RandomElement(BOOLEAN), Plain, RandomElement",
+    "C, Plain,"
+  })
+  void a_search_warns_if_it_has_tried_one_result_of_a_free_choice(
+      String value, String constant, @Nullable String operator, @TempDir Path directory)
+      throws Exception {
+    String module =
+        """
+        EXTENDS Apalache, TLC
+        CONSTANT C
+        VARIABLE x
+        Plain == TRUE
+        Generated == Gen(2) = {}
+        Init == x = TRUE
+        Next == x' = %s
+        """
+            .formatted(value);
+
+    Result result =
+        TestSpecs.check(
+            TestSpecs.sourceOf(
+                directory, "Free", module, "INIT Init NEXT Next CONSTANT C <- " + constant));
+
+    assertThat(result.verdict()).isEqualTo(Verdict.HOLDS);
+    assertThat(result.warnings())
+        .hasSize(operator == null ? 0 : 1)
+        .allMatch(text -> text.contains(" " + operator + " "));
   }
 }

@@ -4,7 +4,7 @@ import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.MessageText;
+import dev.lockstep.tlc.internal.failure.IntegerOverflowException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
  */
 final class RunSearch {
   private static final int MAX_WALK_LENGTH = 60;
-  private static final Pattern OVERFLOW = Pattern.compile("(?i)overflow when");
 
   private record Run(SpecState first, List<SpecStep> steps) {
     SpecState state(int index) {
@@ -299,8 +297,7 @@ final class RunSearch {
    * so. An overflow ends only the current run, and does not affect the others.
    */
   private boolean noteOverflow(SpecException error) {
-    boolean overflow =
-        OVERFLOW.matcher(MessageText.maskStrings(String.valueOf(error.getMessage()))).find();
+    boolean overflow = error instanceof IntegerOverflowException;
     truncated |= overflow;
     return overflow;
   }

@@ -64,6 +64,17 @@ final class ProverTest {
   }
 
   @Test
+  void an_overflow_only_bounds_the_cross_check() throws Exception {
+    ProofResult result =
+        Prover.prove(
+            request("Fast == n = 2 /\\ [][n' = 1000 * n]_n", "SPECIFICATION Fast", "TypeOK")
+                .build());
+
+    assertThat(result.assessment().warnings()).isEmpty();
+    assertThat(result.text()).contains("My  proved", "(bounded)");
+  }
+
+  @Test
   void named_invariants_replace_the_checks_of_the_configuration() throws Exception {
     Assessment found =
         Prover.prove(request("", "INVARIANT Safe \\* CHECK_DEADLOCK TRUE\n", "TypeOK").build())

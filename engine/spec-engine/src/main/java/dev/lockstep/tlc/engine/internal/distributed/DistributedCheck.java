@@ -23,6 +23,7 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
 import dev.lockstep.tlc.engine.internal.distributed.RemoteWorker.FailureReport;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionCallFinder;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
 import dev.lockstep.tlc.engine.internal.symmetry.UndeclaredSymmetry;
 import dev.lockstep.tlc.internal.EngineErrors;
@@ -303,6 +304,7 @@ public abstract class DistributedCheck implements LoadedCheck {
                   .formatted(totals.explored.sum(), counts.distinct())));
     }
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
+    SideEffects.warnOfSingleChoices(spec);
     LivenessUnderReduction.warnOfNoState(spec, counts);
     return new ReductionGuard(spec, counts, () -> cancelled).result();
   }

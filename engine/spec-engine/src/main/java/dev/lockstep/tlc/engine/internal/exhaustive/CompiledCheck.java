@@ -21,6 +21,7 @@ import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.compiler.DeferredDefinitions;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.loading.TlcWarnings;
 import dev.lockstep.tlc.engine.internal.recording.SearchRecorder;
 import dev.lockstep.tlc.engine.internal.reduction.ReductionGuard;
@@ -158,6 +159,7 @@ final class CompiledCheck implements LoadedCheck {
       return StepChecker.violated(assumption.get(), List.of(), OptionalInt.empty(), noStates);
     } else if (hasOnlyAssumptions) {
       counts = noStates;
+      SideEffects.warnOfSingleChoices(spec);
       LivenessUnderReduction.warnOfNoState(spec, counts);
       return StepChecker.noViolation(counts);
     }
@@ -249,6 +251,7 @@ final class CompiledCheck implements LoadedCheck {
       new SampleCheck(spec, translator.values(), model)
           .compare(search.sample(), counts.generated());
       LivenessUnderReduction.warnOfNonTemporalProperties(spec);
+      SideEffects.warnOfSingleChoices(spec);
       LivenessUnderReduction.warnOfNoState(spec, counts);
       return new ReductionGuard(spec, counts, Thread.currentThread()::isInterrupted)
           .result(

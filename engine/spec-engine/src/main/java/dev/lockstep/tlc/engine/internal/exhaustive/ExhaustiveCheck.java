@@ -445,6 +445,7 @@ public abstract class ExhaustiveCheck implements LoadedCheck {
       return resultWithoutViolation();
     }
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
+    SideEffects.warnOfSingleChoices(spec);
     LivenessUnderReduction.warnOfNoState(spec, progress());
     return new ReductionGuard(spec, progress(), () -> cancelled).result();
   }

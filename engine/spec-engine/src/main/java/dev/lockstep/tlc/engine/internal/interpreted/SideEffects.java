@@ -3,6 +3,8 @@ package dev.lockstep.tlc.engine.internal.interpreted;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.ReachabilityWalk;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
+import dev.lockstep.tlc.internal.FixedChoices;
+import dev.lockstep.tlc.internal.check.CheckCode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +38,7 @@ public final class SideEffects {
   private @Nullable Use draws;
   private @Nullable Use files;
   private @Nullable Use output;
+  private @Nullable Use fixedChoice;
 
   /** Scans all formulas that TLC evaluates for the model, except temporal ones. */
   public SideEffects(LoadedSpec spec) {
@@ -72,6 +75,34 @@ public final class SideEffects {
         .map(OpApplNode.class::cast)
         .sorted(Comparator.comparingInt(SemanticNode::getUid))
         .toList();
+  }
+
+  /**
+   * Warns of the operators that choose freely, because an exhaustive search tries only one of their
+   * results.
+   */
+  public static void warnOfSingleChoices(LoadedSpec spec) {
+    SideEffects uses = withTemporalFormulas(spec);
+    // TLC has evaluated the replacements of constants, so the formulas do not lead to them.
+    for (String name : spec.tool().getModelConfig().getOverrides().values()) {
+      uses.enter(spec.tool().getSpecProcessor().getRootModule().getOpDef(name));
+    }
+    uses.walk.run(uses::operator);
+    if (uses.fixedChoice != null) {
+      Location at = uses.fixedChoice.location();
+      spec.diagnostics()
+          .warn(
+              CheckCode.FIXED_CHOICE.with(
+                  FixedChoices.warning(uses.fixedChoice.name(), at.source(), at.beginLine())));
+    }
+    if (uses.draws != null) {
+      Location at = uses.draws.location();
+      spec.diagnostics()
+          .warn(
+              CheckCode.FIXED_CHOICE.with(
+                  "module %s, line %d: only the values that %s has drawn were checked; to cover all, write \\E x \\in S"
+                      .formatted(at.source(), at.beginLine(), uses.draws.name())));
+    }
   }
 
   /** Returns a use of {@code TLCSet}, which writes a worker's register. */
@@ -124,6 +155,13 @@ public final class SideEffects {
   private void operator(SymbolNode operator, SemanticNode at) {
     Object replaced = spec.tool().lookup(operator, Context.Empty, false);
     SymbolNode meant = replaced instanceof OpDefNode definition ? definition : operator;
+    if (fixedChoice == null && meant instanceof OpDefNode definition) {
+      OpDefNode source = definition.getSource();
+      if (FixedChoices.contains(
+          String.valueOf(source.getLocation().source()), source.getName().toString())) {
+        fixedChoice = new Use(source.getName().toString(), at.getLocation());
+      }
+    }
     String name = nameInTlc(meant);
     if (name.isEmpty()) {
       enter(meant);

@@ -11,6 +11,7 @@ import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.internal.check.CheckCode;
+import dev.lockstep.tlc.internal.failure.IntegerOverflowException;
 import dev.lockstep.tlc.internal.failure.UnboundedQuantifierException;
 import dev.lockstep.tlc.internal.settings.ErrorDescription;
 import java.io.ByteArrayOutputStream;
@@ -529,6 +530,10 @@ public final class Diagnostics {
   }
 
   private static SpecException classified(SpecException error, Throwable failure) {
+    if (TlcErrors.isIntegerOverflow(failure)
+        || TlcErrors.isSetOverflow(String.valueOf(failure.getMessage()))) {
+      return new IntegerOverflowException(error);
+    }
     return TlcErrors.isUnboundedQuantifier(String.valueOf(failure.getMessage()))
         ? new UnboundedQuantifierException(error)
         : error;
