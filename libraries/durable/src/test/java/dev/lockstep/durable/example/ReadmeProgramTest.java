@@ -34,8 +34,6 @@ class ReadmeProgramTest {
       import java.nio.file.Path;
       import java.time.Duration;
       import java.util.concurrent.CompletableFuture;
-      import javax.sql.DataSource;
-      import org.h2.jdbcx.JdbcConnectionPool;
 
       public class Program {
         public record Order(String item, int cents) {}
@@ -45,7 +43,6 @@ class ReadmeProgramTest {
         interface Shipping { String handOver(String id, Order order); }
 
         public static String run() throws Exception {
-          DataSource dataSource = JdbcConnectionPool.create("jdbc:h2:mem:readme;DB_CLOSE_DELAY=-1", "", "");
           Payments payments = (id, what) -> "payment of " + id;
           CompletableFuture<Durable> known = new CompletableFuture<>();
           Shipping shipping = (id, what) -> {
@@ -65,8 +62,7 @@ class ReadmeProgramTest {
   void the_program_of_the_readme_compiles_runs_and_writes_a_run_of_the_spec() throws Exception {
     Path log = folder.resolve("order.ndjson");
     String program =
-        block(Files.readString(Path.of("../..", "README.md")))
-            .replace("\"order.ndjson\"", "\"" + log.toString().replace("\\", "\\\\") + "\"")
+        inFolder(block(Files.readString(Path.of("../..", "README.md"))))
             .replace(".start();", ".start();\nknown.complete(durable);");
 
     assertThat(run(program))
@@ -80,8 +76,7 @@ class ReadmeProgramTest {
     String manual =
         Files.readString(Path.of("../..", "docs", "how-to", "run-durable-executions.md"));
     int before = manual.lastIndexOf("```java", manual.indexOf("public class " + name));
-    String inFolder = "Path.of(\"" + folder.toString().replace("\\", "\\\\") + "\", ";
-    String program = block(manual.substring(before)).replace("Path.of(", inFolder);
+    String program = inFolder(block(manual.substring(before)));
     Path source = Files.writeString(folder.resolve(name + ".java"), program);
     PrintStream console = System.out;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -131,5 +126,11 @@ class ReadmeProgramTest {
             .call();
     assertThat(compiled).as(diagnostics.toString()).isTrue();
     return new URLClassLoader(new URL[] {folder.toUri().toURL()});
+  }
+
+  /** Lets a program keep its files in the test's folder. */
+  private String inFolder(String program) {
+    return program.replace(
+        "Path.of(", "Path.of(\"" + folder.toString().replace("\\", "\\\\") + "\", ");
   }
 }
