@@ -243,17 +243,6 @@ public final class SmallModel {
     return Optional.empty();
   }
 
-  /** Searches the model of {@link #modelChecks} for a run that violates one of the given claims. */
-  public Optional<ProofCounterexample> violationOf(List<Claim> claims) throws InterruptedException {
-    if (claims.isEmpty()) {
-      return Optional.empty();
-    }
-    TheoremGroup group = TheoremGroup.of(proof).getFirst();
-    SmallModelConfig config = Objects.requireNonNull(witnessed.get(group.premises()));
-    return new TheoremCrossCheck(group.withClaims(claims), seed, warnings::add)
-        .violationIn(smaller(config, group).orElse(config));
-  }
-
   private Optional<ProofCounterexample> violationWithReplacements(
       SmallModelConfig exact, TheoremGroup group) throws InterruptedException {
     return new TheoremCrossCheck(group, seed, warnings::add)

@@ -29,6 +29,14 @@ public final class ProofCoverage {
   /** One conjunct of a claim, with the definitions at its root unfolded. */
   private record Part(Claim.Kind kind, Term formula) {}
 
+  private static final Set<Operator> LIVENESS =
+      Set.of(
+          Operator.EVENTUALLY,
+          Operator.LEADS_TO,
+          Operator.WEAK_FAIRNESS,
+          Operator.STRONG_FAIRNESS,
+          Operator.MAPPED_FAIRNESS);
+
   private final Proof proof;
   private final Specification spec;
 
@@ -39,48 +47,61 @@ public final class ProofCoverage {
 
   /** Returns a warning for each check in the configuration that the theorems do not cover. */
   public List<Diagnostic> omittedRequests(Configuration config) {
-    List<String> omitted = new ArrayList<>();
+    List<Diagnostic> omitted = new ArrayList<>();
     for (String name : config.names(Configuration.INVARIANT)) {
       omission(name, formula -> parts(Claim.Kind.ALWAYS, formula))
-          .ifPresent(why -> omitted.add("The invariant " + name + " of the configuration " + why));
+          .ifPresent(
+              why ->
+                  omitted.add(
+                      ProofWarning.UNPROVED_PROPERTY.with(
+                          "The invariant " + name + " of the configuration " + why)));
     }
     for (String name : config.names(Configuration.PROPERTY)) {
+      boolean isSafetyProved =
+          body(name)
+              .filter(
+                  formula ->
+                      isStated(safetyParts(formula), theorem -> theorem.conditions().isEmpty()))
+              .isPresent();
+      ProofWarning kind =
+          isSafetyProved ? ProofWarning.UNCHECKED_LIVENESS : ProofWarning.UNPROVED_PROPERTY;
       omission(name, ProofCoverage::partsOfProperty)
-          .ifPresent(why -> omitted.add("The property " + name + " of the configuration " + why));
+          .ifPresent(
+              why ->
+                  omitted.add(kind.with("The property " + name + " of the configuration " + why)));
     }
     for (String keyword : List.of("POSTCONDITION", "_POSSIBLE")) {
       for (String name : config.names(keyword)) {
-        omitted.add(keyword + " " + name + " of the configuration is not checked.");
+        omitted.add(
+            ProofWarning.UNPROVED_PROPERTY.with(
+                keyword + " " + name + " of the configuration is not checked."));
       }
     }
     List<String> specs = new ArrayList<>();
     otherSpec(config, "SPECIFICATION", this::isProvedSpec, specs);
     otherSpec(config, "INIT", init -> isStronger(List.of(init), spec.init()), specs);
     otherSpec(config, "NEXT", next -> isStronger(List.of(next), List.of(spec.next())), specs);
-    return Stream.concat(
-            omitted.stream().map(ProofWarning.UNPROVED_PROPERTY::with),
-            specs.stream().map(ProofWarning.OTHER_SPEC::with))
+    return Stream.concat(omitted.stream(), specs.stream().map(ProofWarning.OTHER_SPEC::with))
         .toList();
   }
 
-  /** Returns the safety conjuncts of the configuration's properties that no theorem states. */
-  public List<Claim> omittedSafetyClaims(Configuration config) {
-    List<Claim> claims = new ArrayList<>();
-    for (String name : config.names(Configuration.INVARIANT)) {
-      body(name).ifPresent(formula -> addOmitted(name, parts(Claim.Kind.ALWAYS, formula), claims));
-    }
-    for (String name : config.names(Configuration.PROPERTY)) {
-      body(name).ifPresent(formula -> addOmitted(name, partsOfProperty(formula), claims));
-    }
-    return claims;
+  /** Returns the configuration's properties, without those that ask only for liveness. */
+  public List<String> safetyProperties(Configuration config) {
+    return config.names(Configuration.PROPERTY).stream()
+        .filter(name -> body(name).map(formula -> !safetyParts(formula).isEmpty()).orElse(true))
+        .toList();
   }
 
-  private void addOmitted(String name, Stream<Part> parts, List<Claim> claims) {
-    parts
+  /** Returns the parts of a property that have no operator of liveness, such as {@code <>}. */
+  private static List<Part> safetyParts(Term property) {
+    return partsOfProperty(property)
         .filter(
             part ->
-                !TermSyntax.isTemporal(part.formula()) && !isStated(List.of(part), theorem -> true))
-        .forEach(part -> claims.add(new Claim(name, part.kind(), part.formula(), false)));
+                !TermSyntax.mentions(
+                    part.formula(),
+                    term ->
+                        term instanceof Term.Operation one && LIVENESS.contains(one.operator())))
+        .toList();
   }
 
   /** Returns a warning for each of the {@link FixedChoices} that the proof depends on. */

@@ -6,6 +6,8 @@ import dev.lockstep.common.internal.result.Diagnostic;
 public enum ProofWarning implements Diagnostic.Code {
   /** The configuration asks for a check that no theorem covers. */
   UNPROVED_PROPERTY,
+  /** A property of the configuration asks for liveness, which no proof covers. */
+  UNCHECKED_LIVENESS,
   /** The configuration names another spec than the theorems do. */
   OTHER_SPEC,
   /** The configuration replaces a definition, and the proof is about the original. */

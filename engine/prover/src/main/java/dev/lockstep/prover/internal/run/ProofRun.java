@@ -19,7 +19,6 @@ import dev.lockstep.prover.internal.translation.Contracts;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Configuration;
-import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.term.ModuleTree;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A single run of the prover on one proof, from parsing to the verdict. Any thread may stop it. */
@@ -46,8 +44,6 @@ public final class ProofRun {
      */
     void onProgress(String activity, int done, int all);
   }
-
-  private static final Pattern CHECK_DEADLOCK = Pattern.compile("CHECK_DEADLOCK\\s+TRUE");
 
   private final ProofSource source;
   private final ObligationRunner solving;
@@ -258,41 +254,41 @@ public final class ProofRun {
       // The catalog reports only theorems, and uses lemmas merely as steps towards them.
       checkLemmasAsStated(request, chosen.proof());
     }
-    if (!hasNamedInvariants()) {
-      model
-          .violationOf(new ProofCoverage(chosen.proof()).omittedSafetyClaims(config))
-          .ifPresent(
-              run ->
-                  notes.add(
-                      "%s of the configuration is false in state %d of a run of %s in the small model."
-                          .formatted(run.claim(), run.states().size(), specification)));
-    }
+
     if (leftOut.stream().anyMatch(one -> one.cause() == OmittedTheorem.Cause.UNSUPPORTED)) {
       return inconclusive(ProofReason.THEOREMS_LEFT_OUT);
     }
-    return warnings.stream()
-        .flatMap(one -> shortfall((ProofWarning) one.code(), config).stream())
-        .findFirst()
-        .map(this::inconclusive)
-        .orElse(Verdict.HOLDS);
+    if (warns(ProofWarning.UNPROVED_THEOREM)) {
+      return inconclusive(ProofReason.THEOREMS_LEFT_OUT);
+    } else if (warns(ProofWarning.REPLACED_DEFINITION)) {
+      return inconclusive(ProofReason.REPLACED_DEFINITION);
+    } else if (warns(ProofWarning.UNPROVED_LEMMA)) {
+      return inconclusive(ProofReason.UNPROVED_LEMMA);
+    }
+    return hasNamedInvariants() || meetsConfiguration(chosen.proof(), config)
+        ? Verdict.HOLDS
+        : inconclusive(ProofReason.UNPROVED_PROPERTY);
   }
 
-  /** Returns a reason if a warning is about something that was asked for and is not proved. */
-  private Optional<ProofReason> shortfall(ProofWarning warning, Configuration config) {
-    Optional<ProofReason> ofProperty =
-        hasNamedInvariants() ? Optional.empty() : Optional.of(ProofReason.UNPROVED_PROPERTY);
-    boolean hasProperties =
-        !config.names(Configuration.INVARIANT).isEmpty()
-            || !config.names(Configuration.PROPERTY).isEmpty();
-    return switch (warning) {
-      case UNPROVED_PROPERTY -> ofProperty;
-      case OTHER_SPEC, UNUSED_VALUES -> hasProperties ? ofProperty : Optional.empty();
-      case REPLACED_DEFINITION -> Optional.of(ProofReason.REPLACED_DEFINITION);
-      case UNPROVED_LEMMA -> Optional.of(ProofReason.UNPROVED_LEMMA);
-      case UNPROVED_THEOREM -> Optional.of(ProofReason.THEOREMS_LEFT_OUT);
-      case UNPROVED_HELPER_LEMMA, EXTENDED_THEOREM, FIXED_CHOICE, INCOMPLETE_CROSS_CHECK ->
-          Optional.empty();
-    };
+  /**
+   * Returns whether the configuration's safety checks are proved, or at least hold in its model.
+   */
+  private boolean meetsConfiguration(Proof proof, Configuration config)
+      throws InterruptedException {
+    List<String> properties = new ProofCoverage(proof).safetyProperties(config);
+    boolean asksForSafety =
+        !properties.isEmpty() || !config.names(Configuration.INVARIANT).isEmpty();
+    boolean isOtherModel = warns(ProofWarning.OTHER_SPEC) || warns(ProofWarning.UNUSED_VALUES);
+    if (!warns(ProofWarning.UNPROVED_PROPERTY) && !(asksForSafety && isOtherModel)) {
+      return true;
+    }
+    listener.onProgress("checking the configured model", 0, 0);
+    return ConfiguredChecks.hold(
+        source.spec(), config, proof.specifications().getFirst().name(), properties, notes::add);
+  }
+
+  private boolean warns(ProofWarning kind) {
+    return warnings.stream().anyMatch(warning -> warning.is(kind));
   }
 
   private Verdict inconclusive(ProofReason cause) {
@@ -360,7 +356,7 @@ public final class ProofRun {
       warnings.add(
           kind.with(
               ("The lemma at %s is not proved as stated, but only for the reachable states of %s:"
-                   + " %s. Its premises may lack a type invariant.")
+                      + " %s. Its premises may lack a type invariant.")
                   .formatted(lemma.place(), specification, ProofStatements.nameOrText(lemma))));
     }
   }
@@ -421,9 +417,7 @@ public final class ProofRun {
               "Some theorems of the module are not checked, because the configuration has"
                   + " invariants."));
     }
-    // Deadlock checking is on by default, so only the text shows whether the user asked for it.
-    if (config.checksDeadlock()
-        && CHECK_DEADLOCK.matcher(ExtendedModules.withoutComments(source.spec().config())).find()) {
+    if (ConfiguredChecks.asksForDeadlock(source.spec(), config)) {
       warnings.add(
           ProofWarning.UNPROVED_PROPERTY.with(
               "CHECK_DEADLOCK of the configuration is not checked. Use lockstep check for it."));

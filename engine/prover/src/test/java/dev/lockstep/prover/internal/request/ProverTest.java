@@ -37,7 +37,7 @@ final class ProverTest {
         Other == n = -1 /\\ [][n' = n]_n
         TypeOK == n \\in Nat
         Safe == n < 2
-        Falls == [][n' < n]_n
+        Falls == \\A k \\in {0} : [](n = 1 => [](n = 1 + k))
         THEOREM Spec => []TypeOK
         %s
         ====
@@ -49,12 +49,12 @@ final class ProverTest {
 
   @ParameterizedTest
   @CsvSource({
-    "INVARIANT TypeOK Safe, Safe of the configuration is false in state 3",
-    "PROPERTY Falls, Falls of the configuration is false in state 2",
-    "SPECIFICATION Other INVARIANT TypeOK, SPECIFICATION Other",
-    "CHECK_DEADLOCK (* explicitly *) TRUE, CHECK_DEADLOCK"
+    "INVARIANT TypeOK Safe, violates Safe",
+    "PROPERTY Falls, violates Falls",
+    "SPECIFICATION Other INVARIANT TypeOK, violates TypeOK",
+    "CHECK_DEADLOCK (* explicitly *) TRUE, violates CHECK_DEADLOCK"
   })
-  void an_unproved_check_of_the_configuration_is_inconclusive(String config, String text)
+  void a_false_check_of_the_configuration_is_inconclusive(String config, String text)
       throws Exception {
     ProofResult result = Prover.prove(request("", config).build());
 
@@ -72,6 +72,20 @@ final class ProverTest {
 
     assertThat(result.assessment().warnings()).isEmpty();
     assertThat(result.text()).contains("My  proved", "(bounded)");
+  }
+
+  @Test
+  void liveness_and_an_invariant_that_holds_in_the_configured_model_only_cause_warnings()
+      throws Exception {
+    Assessment found =
+        Prover.prove(
+                request("Low == n < 9\nEnds == <>(n = 7)", "INVARIANT Low PROPERTY Ends").build())
+            .assessment();
+
+    assertThat(found.outcome()).isEqualTo(Outcome.HOLDS);
+    assertThat(found.warnings())
+        .extracting(Diagnostic::code)
+        .containsExactly(ProofWarning.UNPROVED_PROPERTY, ProofWarning.UNCHECKED_LIVENESS);
   }
 
   @Test

@@ -1,0 +1,109 @@
+package dev.lockstep.prover.internal.run;
+
+import dev.lockstep.tlc.Configuration;
+import dev.lockstep.tlc.ExtendedModules;
+import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.FileOverlay;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Model checks the safety checks of a configuration that a proof does not cover. Users often give
+ * one configuration to the prover and the model checker, and the prover must not succeed where the
+ * model checker would fail.
+ */
+final class ConfiguredChecks {
+
+  private static final long MAX_STATES = 2_000_000;
+
+  /** The limit for a model whose single states are expensive. */
+  private static final Duration MAX_TIME = Duration.ofSeconds(60);
+
+  private static final Pattern CHECK_DEADLOCK = Pattern.compile("CHECK_DEADLOCK\\s+TRUE");
+
+  private ConfiguredChecks() {}
+
+  /**
+   * Returns whether the user asks for a check of deadlock. It is on by default, so only the text
+   * shows that.
+   */
+  static boolean asksForDeadlock(SpecSource spec, Configuration config) {
+    return config.checksDeadlock()
+        && CHECK_DEADLOCK.matcher(ExtendedModules.withoutComments(spec.config())).find();
+  }
+
+  /**
+   * Returns whether a complete search finds neither a violation nor a reason for a warning.
+   *
+   * @param provedSpec the spec to search if the configuration names none
+   * @param properties the properties to check in place of those of the configuration
+   * @param notes receives a sentence about the result
+   */
+  static boolean hold(
+      SpecSource spec,
+      Configuration config,
+      String provedSpec,
+      List<String> properties,
+      Consumer<String> notes)
+      throws InterruptedException {
+    SortedMap<String, List<String>> sections = new TreeMap<>(config.sections());
+    sections.put(Configuration.PROPERTY, properties);
+    if (config.names("SPECIFICATION").isEmpty() && config.names("NEXT").isEmpty()) {
+      sections.put("SPECIFICATION", List.of(provedSpec));
+    }
+    String text =
+        new Configuration(
+                config.constants(),
+                config.replacements(),
+                config.otherConstants(),
+                sections,
+                asksForDeadlock(spec, config))
+            .text();
+    ModelChecker.Result found;
+    // The output of this check must not replace the user's files.
+    try (FileOverlay files = new FileOverlay()) {
+      ModelChecker.Options limits =
+          ModelChecker.Options.deterministic()
+              .withFingerprintBytes(1 << 25)
+              .withMaxStates(MAX_STATES)
+              .withBudget(MAX_TIME);
+      found =
+          Checker.search(
+                  new SpecSource(spec.module(), spec.directories(), spec.configName(), text),
+                  CheckRequest.builder().options(limits).overlay(files).build())
+              .result();
+    } catch (SpecException e) {
+      notes.accept("The configured model cannot be checked: " + e.getMessage());
+      return false;
+    }
+    // The limit is polled, so a fast search can finish beyond it. The verdict must not depend on
+    // that.
+    boolean holds =
+        found.verdict() == Verdict.HOLDS
+            && found.generated() <= MAX_STATES
+            && found.warnings().isEmpty();
+    notes.accept(
+        holds
+            ? "The configuration's safety checks hold in its model, but not all of them are proved."
+            : found
+                .violation()
+                .map(
+                    one ->
+                        "The configured model violates %s; lockstep check shows how."
+                            .formatted(
+                                one.kind() == ModelChecker.Kind.DEADLOCK
+                                    ? "CHECK_DEADLOCK"
+                                    : one.property()))
+                .orElse("A brief search of the configured model was incomplete, or had warnings."));
+    return holds;
+  }
+}
