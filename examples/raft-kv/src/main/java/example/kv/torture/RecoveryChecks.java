@@ -89,7 +89,9 @@ final class RecoveryChecks {
     for (String name : addresses.keySet()) {
       ServerProcess server =
           cluster.newProcess(name, folder.resolve("restored-" + backup.file().getFileName()));
-      RaftRecovery.newCluster(addresses).restore(backup.file(), name, server.directory());
+      RaftRecovery.newCluster(addresses)
+          .jumpIndexes()
+          .restore(backup.file(), name, server.directory());
       server.start(memberOptions(addresses));
       servers.add(server);
     }

@@ -3,8 +3,8 @@ package dev.lockstep.raft;
 /**
  * The position of a command in the replicated log. Each command has its own index, which is greater
  * than the indexes of all earlier commands. A command has the same index on every node, and each
- * time that it is applied after a restart. Indexes are not consecutive, and they jump far ahead in
- * a cluster that {@link RaftRecovery} has made.
+ * time that it is applied after a restart. Indexes are not consecutive, and they jump far ahead
+ * after {@link RaftRecovery#jumpIndexes}.
  *
  * <p>One log entry can hold many commands, so the index of the entry alone does not identify a
  * command. Compare whole instances, or the results of {@link #toLong}.

@@ -35,7 +35,7 @@ public final class RaftRecovery {
   private final Map<NodeId, String> members;
   private Optional<String> clusterId = Optional.empty();
   private boolean acceptsDamage;
-  private boolean keepsIndexes;
+  private boolean jumpsIndexes;
 
   private RaftRecovery(Map<NodeId, String> members) {
     this.members = members;
@@ -78,12 +78,13 @@ public final class RaftRecovery {
   }
 
   /**
-   * Lets the new cluster continue directly after the last restored index. It then gives the {@link
-   * CommandIndex indexes} of lost commands to new ones, so fencing tokens can go back. By default,
-   * the indexes jump ahead to a number that grows with the time of the restore.
+   * Lets the {@link CommandIndex indexes} of the new cluster jump ahead to a number that grows with
+   * the time of the restore, so that fencing tokens do not go back. By default, new commands get
+   * the indexes of lost ones. The clock must be right. After a jump, {@link CommandIndex#toLong} is
+   * too large for a {@code double}, and releases without this method cannot run the cluster.
    */
-  public RaftRecovery keepIndexes() {
-    keepsIndexes = true;
+  public RaftRecovery jumpIndexes() {
+    jumpsIndexes = true;
     return this;
   }
 
@@ -135,7 +136,7 @@ public final class RaftRecovery {
 
   private FolderWriter.Founder founder(String name) {
     return new FolderWriter.Founder(
-        clusterId, members, ClusterMember.checkName(name), keepsIndexes);
+        clusterId, members, ClusterMember.checkName(name), jumpsIndexes);
   }
 
   /**

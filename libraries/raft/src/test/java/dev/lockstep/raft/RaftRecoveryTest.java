@@ -178,15 +178,16 @@ final class RaftRecoveryTest {
   }
 
   @Test
-  void each_new_cluster_has_higher_indexes_than_all_earlier_ones() throws IOException {
+  void with_a_jump_each_new_cluster_has_higher_indexes_than_all_earlier_ones() throws IOException {
     Path backup = Files.write(folder.resolve("backup"), golden());
-    recovery.restore(backup, "a", folder.resolve("old"));
+    assertThat(recovery.restore(backup, "a", folder.resolve("kept")).notes())
+        .anyMatch(note -> note.contains("--jump-indexes"));
+    recovery.jumpIndexes().restore(backup, "a", folder.resolve("old"));
     long first = nextIndexIn("old");
     recover("recovered");
     long second = nextIndexIn("recovered");
     recovery.restore(backup, "a", folder.resolve("again"));
     long third = nextIndexIn("again");
-    recovery.keepIndexes().restore(backup, "a", folder.resolve("kept"));
 
     assertThat(first).isGreaterThan(1_000_000_000);
     assertThat(second).isStrictlyBetween(first + 100, third - 100);

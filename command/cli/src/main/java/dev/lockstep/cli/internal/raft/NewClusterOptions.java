@@ -46,9 +46,9 @@ final class NewClusterOptions {
   @Nullable String cluster;
 
   @Option(
-      names = "--keep-indexes",
-      description = "Do not let the indexes jump ahead. Fencing tokens can then go back.")
-  boolean keepsIndexes;
+      names = "--jump-indexes",
+      description = "Let the indexes jump ahead, so that fencing tokens do not go back.")
+  boolean jumpsIndexes;
 
   FolderWriter.Founder founder() throws InputException {
     try {
@@ -64,7 +64,7 @@ final class NewClusterOptions {
             "--members: '" + member + "' repeats a name or an address");
       }
       return new FolderWriter.Founder(
-          Optional.ofNullable(cluster), addresses, ClusterMember.checkName(node), keepsIndexes);
+          Optional.ofNullable(cluster), addresses, ClusterMember.checkName(node), jumpsIndexes);
     } catch (IllegalArgumentException e) {
       throw InputException.from(e);
     }

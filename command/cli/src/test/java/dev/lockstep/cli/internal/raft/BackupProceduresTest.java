@@ -155,10 +155,11 @@ final class BackupProceduresTest {
     start(original, "a", "old").close();
 
     Map<String, String> pair = addresses("a", "b");
-    make("recover", path("old-a"), pair, "a", path("old-b"), path("old-c"))
+    make("recover", path("old-a"), pair, "a", path("old-b"), path("old-c"), "--jump-indexes")
         .assertSucceeded()
         .contains("indexes jump ahead");
-    make("recover", path("old-c"), pair, "b", path("old-b"), path("old-a")).assertSucceeded();
+    make("recover", path("old-c"), pair, "b", path("old-b"), path("old-a"), "--jump-indexes")
+        .assertSucceeded();
 
     assertThat(startAll(pair, "new").getFirst().query(bytes("")).join())
         .isEqualTo(bytes("<entry a><entry b><entry c>"));

@@ -7,6 +7,9 @@ import dev.lockstep.raft.internal.storage.FolderScan;
 import dev.lockstep.raft.internal.storage.SalvagedEntry;
 import dev.lockstep.raft.internal.wire.EntryPayload;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -27,9 +30,13 @@ final class EntryTree {
    * @param ends the last index of each term, with that term
    * @param assumed the indexes whose preceding entry is very likely, but not certain
    * @param detached the indexes whose preceding entry is unknown
+   * @param contested the indexes from which entries of another term may belong to the log instead
    */
   record Branch(
-      NavigableMap<Long, Long> ends, NavigableSet<Long> assumed, NavigableSet<Long> detached) {
+      NavigableMap<Long, Long> ends,
+      NavigableSet<Long> assumed,
+      NavigableSet<Long> detached,
+      NavigableSet<Long> contested) {
 
     /** Returns the entry with an index. Beyond the end, the last term is taken to continue. */
     LogPosition at(long index) {
@@ -48,6 +55,27 @@ final class EntryTree {
 
   private record Copy(FolderScan folder, SalvagedEntry entry) {}
 
+  /** The entries that a node's log had before and after a damaged place. */
+  private record Hole(LogPosition before, LogPosition after, SalvagedEntry.Gap gap) {
+
+    /** Returns the last entry up to an index that stayed, unless the hole hides its replacement. */
+    LogPosition keptUpTo(long index) {
+      long last = Math.min(before.index(), index);
+      // The one hidden record may have replaced the entry directly before the later one.
+      return new LogPosition(before.term(), isNarrow() ? Math.min(last, after.index() - 2) : last);
+    }
+
+    boolean isNarrow() {
+      return gap == SalvagedEntry.Gap.ONE_RECORD;
+    }
+  }
+
+  private final List<Hole> holes = new ArrayList<>();
+  private final Set<Long> abandonedTerms = new TreeSet<>();
+
+  /** The highest intact index of each term, for each node. */
+  private final Map<FolderScan, Map<Long, Long>> lastIndexes = new HashMap<>();
+
   private final NavigableMap<LogPosition, Copy> copies = new TreeMap<>();
   private final Set<LogPosition> committed = new TreeSet<>();
 
@@ -58,8 +86,14 @@ final class EntryTree {
   void add(FolderScan folder) throws IOException {
     committed.addAll(folder.snapshotRecords().keySet());
     folder.snapshotRecords().keySet().forEach(this::addPosition);
+    abandonedTerms.addAll(folder.abandonedTerms());
+    folder.end().ifPresent(end -> addHole(folder.readableEnd(), end, folder.gapAtEnd()));
+    // The files that a repair has set aside belong to the same node as its new files.
+    Map<Long, Long> own = lastIndexes.computeIfAbsent(folder.origin(), node -> new HashMap<>());
     for (SalvagedEntry entry : folder.entries()) {
       addPosition(entry.position());
+      own.merge(entry.position().term(), entry.position().index(), Math::max);
+      addHole(entry.previous(), entry.position(), entry.gap());
       Copy known = copies.get(entry.position());
       if (known != null && known.entry().payloadHash() != entry.payloadHash()) {
         throw new IOException(
@@ -73,6 +107,12 @@ final class EntryTree {
       if (known == null || certainty(entry) > certainty(known.entry())) {
         copies.put(entry.position(), new Copy(folder, entry));
       }
+    }
+  }
+
+  private void addHole(LogPosition before, LogPosition after, SalvagedEntry.Gap gap) {
+    if (gap != SalvagedEntry.Gap.NONE && before.term() < after.term()) {
+      holes.add(new Hole(before, after, gap));
     }
   }
 
@@ -100,7 +140,9 @@ final class EntryTree {
 
   /** Returns the log that ends with an entry that was added. */
   Branch branchTo(LogPosition end) throws IOException {
-    Branch branch = new Branch(new TreeMap<>(Map.of(0L, 0L)), new TreeSet<>(), new TreeSet<>());
+    Branch branch =
+        new Branch(
+            new TreeMap<>(Map.of(0L, 0L)), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
     for (LogPosition last = end; last.index() > 0; ) {
       branch.ends().put(last.index(), last.term());
       LogPosition first =
@@ -115,7 +157,7 @@ final class EntryTree {
     long index = first.index() - 1;
     Copy copy = copies.get(first);
     if (copy == null) {
-      return latestAt(index, first.term(), LogPosition.START);
+      return likeliestAt(index, first.term(), branch);
     }
     SalvagedEntry entry = copy.entry();
     if (entry.isLinked()) {
@@ -123,41 +165,93 @@ final class EntryTree {
     }
     if (EntryPayload.isRequests(payload(first))) {
       // A term begins with an empty entry, so the missing entry has the same term.
-      return latestAt(index - 1, first.term(), LogPosition.START);
+      return likeliestAt(index - 1, first.term(), branch);
     }
 
-    boolean isNarrow = entry.gap() == SalvagedEntry.Gap.ONE_RECORD;
-    LogPosition seen =
-        new LogPosition(entry.previous().term(), Math.min(entry.previous().index(), index - 1));
-    LogPosition guess = latestAt(index, first.term(), isNarrow ? seen : LogPosition.START);
+    LogPosition guess = likeliestAt(index, first.term(), branch);
     // The damage could hide a whole term. That is unlikely if it covers a single record, if the
-    // terms are consecutive, or if the earlier term ends exactly where the later one begins.
-    boolean endsTerm = guess.equals(copies.lowerKey(LogPosition.above(guess.term())));
+    // terms are consecutive, if the earlier term ends exactly where the later one begins, or if
+    // several nodes had the earlier entry.
     boolean isLikely =
-        (isNarrow || guess.term() == first.term() - 1 || endsTerm) && mayFollow(guess.term(), seen);
+        entry.gap() == SalvagedEntry.Gap.ONE_RECORD
+            || guess.term() == first.term() - 1
+            || guess.equals(copies.lowerKey(LogPosition.above(guess.term())))
+            || holders(guess) > 1;
     (isLikely ? branch.assumed() : branch.detached()).add(first.index());
     return guess;
   }
 
   /**
-   * Returns the entry of the highest lower term that may have an index in a log with an earlier
-   * entry.
+   * Returns the entry of a lower term that a branch most likely has at an index. As in an election,
+   * the highest term wins, unless the folders speak against it. If several terms are possible, the
+   * branch records the first index at which they differ.
    */
-  private LogPosition latestAt(long index, long belowTerm, LogPosition earlier) {
-    for (Map.Entry<Long, Long> term :
-        firstIndexes.headMap(belowTerm, false).descendingMap().entrySet()) {
-      if (term.getValue() <= index
-          && mayFollow(term.getKey(), earlier)
-          && committed.stream()
-              .allMatch(each -> each.index() > index || mayFollow(term.getKey(), each))) {
-        return new LogPosition(term.getKey(), index);
+  private LogPosition likeliestAt(long index, long belowTerm, Branch branch) {
+    List<LogPosition> certain =
+        new ArrayList<>(committed.stream().filter(each -> each.index() <= index).toList());
+    List<LogPosition> likely = new ArrayList<>();
+    for (Hole hole : holes) {
+      if (hole.before().term() < belowTerm
+          && hole.after().index() > index
+          && branch.contains(hole.after())) {
+        LogPosition kept = hole.keptUpTo(index);
+        if (kept.index() >= requireNonNull(firstIndexes.get(kept.term()))) {
+          (hole.isNarrow() ? certain : likely).add(kept);
+        }
       }
     }
-    return new LogPosition(0, index);
+    List<LogPosition> starts =
+        firstIndexes.headMap(belowTerm, false).descendingMap().entrySet().stream()
+            .map(term -> new LogPosition(term.getKey(), term.getValue()))
+            .filter(start -> start.index() <= index && conflicts(start, certain) == 0)
+            .toList();
+    LogPosition chosen =
+        starts.stream()
+            .filter(
+                start ->
+                    !abandonedTerms.contains(start.term())
+                        && conflicts(start, likely) <= Math.max(1, holders(start)))
+            .findFirst()
+            .orElse(starts.isEmpty() ? LogPosition.START : starts.getFirst());
+    for (LogPosition rival : starts) {
+      LogPosition higher = rival.max(chosen);
+      LogPosition lower = higher.equals(rival) ? chosen : rival;
+      if (!mayFollow(higher.term(), lower)) {
+        branch.contested().add(Math.min(higher.index(), lower.index()));
+      } else if (!rival.equals(chosen)
+          && holders(new LogPosition(lower.term(), higher.index())) > 0) {
+        branch.contested().add(higher.index());
+      }
+    }
+    return new LogPosition(chosen.term(), index);
   }
 
+  /** Counts the entries that cannot be in a log with the first entry of a term. */
+  private long conflicts(LogPosition start, List<LogPosition> entries) {
+    return entries.stream().filter(entry -> !mayFollow(start.term(), entry)).count();
+  }
+
+  /** Counts the nodes that show an entry, or a later one of its term. */
+  private long holders(LogPosition entry) {
+    return lastIndexes.values().stream()
+        .filter(node -> node.getOrDefault(entry.term(), -1L) >= entry.index())
+        .count();
+  }
+
+  /** Returns whether a log with entries of a term may contain an entry. */
   private boolean mayFollow(long term, LogPosition entry) {
-    return term == entry.term()
-        || (term > entry.term() && requireNonNull(firstIndexes.get(term)) > entry.index());
+    long current = term;
+    while (current > entry.term()) {
+      long first = requireNonNull(firstIndexes.get(current));
+      Copy copy = copies.get(new LogPosition(current, first));
+      if (first <= entry.index()
+          || copy == null
+          || !copy.entry().isLinked()
+          || copy.entry().previous().term() >= current) {
+        return first > entry.index();
+      }
+      current = copy.entry().previous().term();
+    }
+    return current == entry.term();
   }
 }

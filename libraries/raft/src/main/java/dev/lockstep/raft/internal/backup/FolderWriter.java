@@ -38,10 +38,10 @@ public final class FolderWriter {
    *
    * @param cluster the id of the new cluster, or an empty value to keep the original id
    * @param members the names and addresses of all founders
-   * @param keepsIndexes whether the log continues without an {@link IndexJump}
+   * @param jumpsIndexes whether the log continues with an {@link IndexJump}
    */
   public record Founder(
-      Optional<String> cluster, Map<NodeId, String> members, NodeId name, boolean keepsIndexes) {
+      Optional<String> cluster, Map<NodeId, String> members, NodeId name, boolean jumpsIndexes) {
 
     /** Throws an {@link IllegalArgumentException} if the founder is not one of the members. */
     public Founder {
@@ -68,9 +68,9 @@ public final class FolderWriter {
     this.storage = storage;
     this.founder = founder;
     this.disk =
-        founder.keepsIndexes()
-            ? random.nextLong(1, Long.MAX_VALUE)
-            : IndexJump.newDiskId(now, random);
+        founder.jumpsIndexes()
+            ? IndexJump.newDiskId(now, random)
+            : random.nextLong(1, Long.MAX_VALUE);
   }
 
   /** Copies the source, and returns the founder's identity. */
@@ -91,7 +91,7 @@ public final class FolderWriter {
     storage.append(++index, term, new EntryPayload.SessionReset(sessionBase).encode());
     storage.saveVote(term, Raft.NOBODY.name());
     return saveIdentity(
-        HexFormat.of().formatHex(origin, 0, ORIGIN_BYTES), founder.keepsIndexes() ? 0 : index);
+        HexFormat.of().formatHex(origin, 0, ORIGIN_BYTES), founder.jumpsIndexes() ? index : 0);
   }
 
   private void accept(BackupPart part) throws IOException {
@@ -162,7 +162,7 @@ public final class FolderWriter {
   private byte[] origin(byte[] sourceDigest) {
     MessageDigest digest = BackupFormat.newDigest();
     digest.update(sourceDigest);
-    if (!founder.keepsIndexes()) {
+    if (founder.jumpsIndexes()) {
       // Founders that disagree about the jump must not form a cluster.
       digest.update((byte) 1);
     }

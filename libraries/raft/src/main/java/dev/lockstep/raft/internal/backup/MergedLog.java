@@ -67,9 +67,14 @@ final class MergedLog {
         bases.add(new Base(folder, index, snapshots.containsKey(branch.at(index)), reach(index)));
       }
     }
-    // The term of a snapshot that has lost its record is an estimate, so such a file comes last.
+    // The term of a snapshot that has lost its record is an estimate, so such a file is used only
+    // if it saves entries or guesses.
     bases.sort(
         Comparator.comparingLong(Base::lastIndex)
+            .thenComparingInt(
+                each ->
+                    -within(branch.assumed(), each).size()
+                        - within(branch.contested(), each).size())
             .thenComparing(Base::isRecorded)
             .thenComparingLong(Base::index));
     while (!bases.getLast().folder().isSnapshotIntact(bases.getLast().index())) {
@@ -129,7 +134,16 @@ final class MergedLog {
 
   /** Returns the indexes of the entries for which no folder proves which entry precedes them. */
   NavigableSet<Long> assumedLinks() {
-    return branch.assumed().subSet(base.index(), false, base.lastIndex(), true);
+    return within(branch.assumed(), base);
+  }
+
+  /** Returns the first index at which the damage hides which of several entries the log had. */
+  Optional<Long> firstContested() {
+    return within(branch.contested(), base).stream().findFirst();
+  }
+
+  private static NavigableSet<Long> within(NavigableSet<Long> indexes, Base base) {
+    return indexes.subSet(base.index(), false, base.lastIndex(), true);
   }
 
   /**

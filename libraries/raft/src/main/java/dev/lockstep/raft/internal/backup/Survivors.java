@@ -130,6 +130,12 @@ final class Survivors implements BackupSource {
           "The damage may hide entries from index %s on, which are lost."
               .formatted(Math.max(next, log.knownEnd().index() + 1)));
     }
+    log.firstContested()
+        .ifPresent(
+            index ->
+                lines.add(
+                    "Uncertain because of damage: there are conflicting entries from index %s on, and no folder proves which were committed. The likelier ones are kept."
+                        .formatted(index)));
     for (long index : log.assumedLinks()) {
       lines.add(
           "Uncertain because of damage: no folder proves that the entry %s, which is kept, is the one that preceded the entry %s."

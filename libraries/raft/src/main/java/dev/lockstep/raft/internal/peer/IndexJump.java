@@ -41,8 +41,18 @@ public final class IndexJump {
 
   /** Returns the index to which the log jumps, according to the founders that a node has met. */
   public static long target(DiskIdentity identity) {
+    return isAheadOfClock(identity) ? identity.jumpFrom() + FALLBACK_ENTRIES : clockIndex(identity);
+  }
+
+  /** Returns whether the clock is too far behind to determine the target. */
+  public static boolean isAheadOfClock(DiskIdentity identity) {
+    long index = clockIndex(identity);
+    // A clock that was reset to the beginning of 2025 would allow only a short jump.
+    return index <= Math.max(identity.jumpFrom(), FALLBACK_ENTRIES);
+  }
+
+  private static long clockIndex(DiskIdentity identity) {
     long latest = identity.founders().stream().mapToLong(ClusterMember::disk).max().orElseThrow();
-    long index = ((latest >> RANDOM_BITS) - EPOCH.toEpochMilli()) * ENTRIES_PER_MILLI;
-    return index > identity.jumpFrom() ? index : identity.jumpFrom() + FALLBACK_ENTRIES;
+    return ((latest >> RANDOM_BITS) - EPOCH.toEpochMilli()) * ENTRIES_PER_MILLI;
   }
 }

@@ -135,6 +135,7 @@ public final class FileStorage implements RaftStorage {
     // directory.
     folder.sync();
     removeLeftovers(log().unlistedFiles());
+    Watermark.addIfAbsent(folder, log().manifest());
     saveCopy(synced.term(), synced.identity());
     log().resume(extent);
     removeLeftovers(snapshots().deleteDraftsAndListOthers(snapshotIndex));

@@ -3,7 +3,6 @@ package dev.lockstep.raft.internal.storage;
 import static dev.lockstep.raft.internal.storage.NumberedFile.SEGMENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.lockstep.parts.internal.LogFormat;
 import dev.lockstep.raft.internal.io.LogPosition;
 import dev.lockstep.raft.internal.io.RaftStorage;
 import java.io.IOException;
@@ -14,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The result of reading a node's folder that may be damaged: what is intact, what is damaged, and
@@ -24,6 +23,7 @@ public final class FolderScan {
 
   final SalvagedLog log = new SalvagedLog();
   private final FolderReader folder;
+  private final Optional<FolderScan> parent;
   private final List<String> damage = new ArrayList<>();
   private final Optional<IdentityCopy> copy;
   private final Manifest manifest;
@@ -33,15 +33,19 @@ public final class FolderScan {
   private final boolean isSnapshotIntact;
   private final long lastSegmentBytes;
 
-  private FolderScan(FolderReader folder, OptionalLong knownSalt) throws IOException {
+  private FolderScan(FolderReader folder, Optional<FolderScan> parent) throws IOException {
+    this.parent = parent;
     this.folder = folder;
     Optional<IdentityCopy> anyCopy = IdentityCopy.read(folder);
     Optional<Manifest> found = readManifest();
     long salt =
         found.isPresent()
             ? found.get().salt()
-            : knownSalt.orElse(
-                Manifest.saltOfSegments(folder).orElse(anyCopy.map(IdentityCopy::salt).orElse(0L)));
+            : parent
+                .map(scan -> scan.manifest.salt())
+                .orElse(
+                    Manifest.saltOfSegments(folder)
+                        .orElse(anyCopy.map(IdentityCopy::salt).orElse(0L)));
     copy = anyCopy.filter(each -> each.salt() == salt);
     watermark = Watermark.read(folder, salt);
     hasManifest = found.isPresent() && !found.get().isOutdated(folder, watermark);
@@ -87,7 +91,7 @@ public final class FolderScan {
 
   /** Scans a folder. */
   public static FolderScan of(FolderReader folder) throws IOException {
-    return new FolderScan(folder, OptionalLong.empty());
+    return new FolderScan(folder, Optional.empty());
   }
 
   /** Returns one sentence for each damaged place, which names the file. */
@@ -156,6 +160,16 @@ public final class FolderScan {
     return LogSegment.read(folder, manifest.salt(), entry.location()).data();
   }
 
+  /** Returns the terms whose entries the node has overwritten with an entry of a lower term. */
+  public Set<Long> abandonedTerms() {
+    return Collections.unmodifiableSet(log.abandonedTerms);
+  }
+
+  /** Returns the damage after the record of the {@link #readableEnd}. */
+  public SalvagedEntry.Gap gapAtEnd() {
+    return log.gapAfterEnd();
+  }
+
   /** Returns the end of the log according to its intact records. */
   public LogPosition readableEnd() {
     return log.end();
@@ -210,9 +224,14 @@ public final class FolderScan {
   public List<FolderScan> setAside() throws IOException {
     List<FolderScan> scans = new ArrayList<>();
     for (SetAsideFiles files : SetAsideFiles.in(folder)) {
-      scans.add(new FolderScan(files, OptionalLong.of(manifest.salt())));
+      scans.add(new FolderScan(files, Optional.of(this)));
     }
     return scans;
+  }
+
+  /** Returns the scan of the node's folder, which is this one unless its files were set aside. */
+  public FolderScan origin() {
+    return parent.orElse(this);
   }
 
   /** Returns the name of the folder, for use in messages. */
@@ -286,7 +305,7 @@ public final class FolderScan {
       // A segment that has a successor was synced, except for its last mark.
       long size = number < last && present.contains(number) ? folder.size(SEGMENT.name(number)) : 0;
       // Every segment needs its first group, which repeats the identity and the vote.
-      long least = Math.max(LogFormat.HEADER_BYTES + 1, size - SegmentSalvage.MARK_BYTES);
+      long least = Math.max(Manifest.UNKNOWN_SIZE, size - SegmentSalvage.MARK_BYTES);
       long stated = number < last ? LogSegment.sizeOfPrevious(folder, salt, number + 1) : 0;
       sizes.add(stated > 0 ? stated : least);
     }

@@ -28,6 +28,9 @@ record Manifest(long salt, long first, List<Long> sizes, LogPosition lost) {
   static final String NAME = "manifest";
   private static final String DRAFT = NAME + ".new";
 
+  /** The size of a segment of which only the existence of its first group is known. */
+  static final int UNKNOWN_SIZE = LogFormat.HEADER_BYTES + 1;
+
   /** The format version, which applies to all files in the folder. */
   private static final int VERSION = 1;
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,9 @@ final class SalvagedLog {
   /** The metadata in all intact records of snapshots. */
   final Map<LogPosition, byte[]> allSnapshots = new TreeMap<>();
 
+  /** The terms whose entries were overwritten with an entry of a lower term. */
+  final Set<Long> abandonedTerms = new TreeSet<>();
+
   private boolean isLastGapOneRecord;
   private int gaps;
   private boolean isTermCertain = true;
@@ -54,6 +59,12 @@ final class SalvagedLog {
       }
       case ENTRY -> {
         isTermCertain |= change.index() == explainingIndex;
+        for (Slot old : entries.tailMap(change.index()).values()) {
+          if (old.term() > change.term()) {
+            abandonedTerms.add(old.term());
+          }
+        }
+        abandonedTerms.remove(change.term());
         entries.tailMap(change.index()).clear();
         Slot slot =
             new Slot(change.index(), change.term(), location, gaps, Arrays.hashCode(change.data()));
@@ -84,7 +95,8 @@ final class SalvagedLog {
         new SalvagedEntry(slot.position(), previous, gap, slot.payloadHash(), slot.location()));
   }
 
-  private SalvagedEntry.Gap gapAfterEnd() {
+  /** Returns the damage after the record of the last entry. */
+  SalvagedEntry.Gap gapAfterEnd() {
     // A snapshot is committed, so no gap can have overwritten it.
     int count = entries.isEmpty() ? 0 : gaps - entries.lastEntry().getValue().gaps();
     if (count == 0) {

@@ -7,10 +7,12 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +20,12 @@ import org.jspecify.annotations.Nullable;
  * such positions, but those marks are lost if the end of the segment is cut off. The watermark is
  * written to a separate file after each sync of the log. That file itself is synced only when a
  * segment begins, and when the storage is opened or closed. After a power failure, the watermark
- * may therefore be unreadable, or it may lag behind the position up to which the log was really
- * synced. It is never ahead of that position.
+ * may therefore lag behind the position up to which the log was really synced. It is never ahead of
+ * that position.
  *
  * <p>Two files hold the watermark, so that the end of the log stays known if one is damaged.
- * Earlier releases write only the first file.
+ * Earlier releases write only the first file. Each file lies within one sector, so a power failure
+ * is not expected to tear both.
  *
  * <p>Each file has a second record, which repeats the position. A release without the {@link
  * IdentityCopy} overwrites only the first record. If the records agree, no such release has written
@@ -36,6 +39,7 @@ record Watermark(long segment, long offset, Optional<LogPosition> last, long ter
 
   static final String NAME = "watermark";
   static final String COPY = "watermark.copy";
+  private static final String DRAFT = NAME + ".new";
 
   /**
    * The files, in the order of writing. The copy is first, because an upgrade has yet to add it.
@@ -82,22 +86,80 @@ record Watermark(long segment, long offset, Optional<LogPosition> last, long ter
   }
 
   /**
-   * Returns the damage if the watermark is unknown, and no crash explains that. The log may then
-   * have lost its end, even if it ends with a complete group.
+   * Returns the damage if the watermark is unknown, or older than a power failure can leave it. The
+   * log may then have lost its end, even if it ends with a complete group.
    */
   Optional<CorruptStorageException> findLoss(FolderReader folder, Manifest manifest)
       throws IOException {
-    if (!equals(UNKNOWN)
-        || (isWellFormed(folder, NAME) && isWellFormed(folder, COPY))
-        || manifest.sizes().isEmpty()
-        || IdentityCopy.read(folder).filter(IdentityCopy::isBlank).isPresent()) {
+    boolean isUnknown = equals(UNKNOWN);
+    if (manifest.sizes().isEmpty()
+        || (isUnknown ? wasNeverSynced(folder, manifest) : !isOutdated(folder, manifest))) {
       return Optional.empty();
     }
     return Optional.of(
         new CorruptStorageException(
             folder,
             NAME,
-            "is missing or unreadable and has no intact copy, so the log may have lost its end"));
+            (isUnknown ? "is missing or unreadable" : "is older than the log")
+                + " and has no intact copy, so the log may have lost its end"));
+  }
+
+  /** Returns whether the log has a group before which a later watermark was synced. */
+  private boolean isOutdated(FolderReader folder, Manifest manifest) throws IOException {
+    long number = manifest.last();
+    boolean isSameSegment = segment == number;
+    if (last.isEmpty()
+        || (isSameSegment && !closed)
+        || !NumberedFile.SEGMENT.numbers(folder).contains(number)) {
+      return false;
+    }
+    long known = isSameSegment ? offset : manifest.size(number);
+    try {
+      // A node that is running during a scan may have replaced the watermark in the meantime.
+      return known > Manifest.UNKNOWN_SIZE
+          && LogSegment.isMarked(folder, manifest.salt(), number, known + SegmentSalvage.MARK_BYTES)
+          && equals(read(folder, manifest.salt()));
+    } catch (CorruptStorageException reportedWithTheSegment) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns whether a power failure explains that there is no watermark. That is so during a node's
+   * first start, and with release 9e96f2d3, which syncs the content of the file only when it
+   * closes. The log of that release must then end with a complete group.
+   */
+  private static boolean wasNeverSynced(FolderReader folder, Manifest manifest) throws IOException {
+    List<String> names = folder.list();
+    if (names.contains(IdentityCopy.NAME) || names.contains(COPY)) {
+      return IdentityCopy.read(folder).filter(IdentityCopy::isBlank).isPresent();
+    }
+    String segment = NumberedFile.SEGMENT.name(manifest.last());
+    return names.containsAll(List.of(NAME, segment))
+        && Set.of(0L, (long) SECOND_OFFSET).contains(folder.size(NAME))
+        && Arrays.equals(content(folder, NAME), new byte[(int) folder.size(NAME)])
+        && new SegmentSalvage(folder, manifest.salt(), manifest.last()).isComplete();
+  }
+
+  /**
+   * Atomically adds the watermark that a folder of release 9e96f2d3 may lack. Once the folder has
+   * an {@link IdentityCopy}, that lack would be damage.
+   */
+  static void addIfAbsent(StorageFolder folder, Manifest manifest) throws IOException {
+    if (!manifest.sizes().isEmpty() && read(folder, manifest.salt()).equals(UNKNOWN)) {
+      try (StorageFolder.Editor draft = folder.edit(DRAFT)) {
+        draft.write(
+            0, firstRecord(manifest.salt(), manifest.last(), manifest.size(manifest.last())));
+        draft.sync();
+      }
+      folder.rename(DRAFT, NAME);
+      folder.sync();
+    }
+  }
+
+  private static byte[] firstRecord(long salt, long segment, long offset) {
+    return RecordFiles.format(salt)
+        .record(0, ByteBuffer.allocate(FIRST_BYTES).putLong(segment).putLong(offset).array());
   }
 
   /**
@@ -109,14 +171,6 @@ record Watermark(long segment, long offset, Optional<LogPosition> last, long ter
       folder.delete(name);
     }
     return folder.edit(name);
-  }
-
-  /** Returns whether a file has its size and its length fields, which no torn write changes. */
-  private static boolean isWellFormed(FolderReader folder, String name) throws IOException {
-    ByteBuffer file = ByteBuffer.wrap(content(folder, name));
-    return file.capacity() == FILE_BYTES
-        && file.getInt(0) == FIRST_BYTES
-        && file.getInt(SECOND_OFFSET) == SECOND_BYTES;
   }
 
   /** Returns the bytes of a file, or none if it is missing or cannot be read. */
@@ -144,8 +198,7 @@ record Watermark(long segment, long offset, Optional<LogPosition> last, long ter
   void write(StorageFolder.Editor file, long salt) throws IOException {
     LogFormat format = RecordFiles.format(salt);
     LogPosition end = last.orElseThrow();
-    byte[] first =
-        format.record(0, ByteBuffer.allocate(FIRST_BYTES).putLong(segment).putLong(offset).array());
+    byte[] first = firstRecord(salt, segment, offset);
     ByteBuffer fields = ByteBuffer.allocate(SECOND_BYTES).putLong(segment).putLong(offset);
     fields.putLong(end.term()).putLong(end.index()).putLong(term).put((byte) (closed ? 1 : 0));
     byte[] second = format.record(first.length, fields.array());

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,9 @@ final class MergedLogTest {
 
   private static final long SEED = Long.getLong("seed", 1);
   private static final int CLUSTERS = Integer.getInteger("lockstep.folders", 300);
+
+  /** Clusters in which the damage hides the entry before the first one of a term. */
+  private static final long[] HARD_SEEDS = {3022, 3273, 3873, 3980, 4132, 7140, 7286};
 
   /** The storage of a node, with the terms of all its entries. */
   private static final class Node {
@@ -89,6 +93,17 @@ final class MergedLogTest {
       return this;
     }
 
+    /** Overwrites the records of the last entries with zeros, along with the marks between them. */
+    Node erase(int records) throws IOException {
+      List<SalvagedEntry> entries = FolderScan.of(folder).entries();
+      RecordLocation at = entries.get(entries.size() - records).location();
+      String name = "%018d.log".formatted(at.segment());
+      byte[] bytes = folder.bytes(name);
+      Arrays.fill(bytes, (int) at.from(), bytes.length, (byte) 0);
+      folder.put(name, bytes);
+      return this;
+    }
+
     Node damage(int index) throws IOException {
       for (SalvagedEntry entry : FolderScan.of(folder).entries()) {
         if (entry.position().index() == index) {
@@ -114,6 +129,45 @@ final class MergedLogTest {
   }
 
   @Test
+  void an_uncommitted_entry_of_a_higher_term_replaces_none_before_a_lost_entry()
+      throws IOException {
+    Node rival = new Node().append(1, 2).append(2, 2);
+    LogPosition committed = new LogPosition(1, 4);
+    for (int later = 1; later <= 2; later++) {
+      Node flipped = new Node().append(1, 4).append(3, later).damage(5);
+      assertThat(merge(rival, flipped).last()).isEqualTo(committed);
+
+      Node one = new Node().append(1, 4).append(3, later).erase(later);
+      Node other = new Node().append(1, 4).append(3, later).erase(later);
+      assertThat(merge(rival, one, other).last()).isEqualTo(committed);
+    }
+  }
+
+  @Test
+  void folders_that_fit_two_histories_are_reported_as_uncertain() throws IOException {
+    Node rival = new Node().append(1, 1).append(2, 1);
+    // With the lost third node, this one has committed its second entry, of term 1.
+    Node kept = new Node().append(1, 2).append(3, 1);
+    // This one has committed the rival's second entry instead.
+    Node replaced = new Node().append(1, 2);
+    replaced.follow(rival, 1);
+    replaced.append(3, 1);
+    String segment = "%018d.log".formatted(1);
+    int overwriteBytes = (int) (replaced.folder.size(segment) - kept.folder.size(segment));
+    kept.storage.append(4, 3, new byte[40 + overwriteBytes]);
+    kept.storage.sync();
+    replaced.storage.append(4, 3, new byte[40]);
+    replaced.storage.sync();
+    kept.erase(2);
+    replaced.erase(3);
+
+    for (String name : kept.folder.list()) {
+      assertThat(kept.folder.bytes(name)).as(name).isEqualTo(replaced.folder.bytes(name));
+    }
+    assertThat(merge(rival, kept).firstContested()).contains(2L);
+  }
+
+  @Test
   void a_snapshot_outweighs_a_higher_term() throws IOException {
     MergedLog log = merge(new Node().append(1, 5).compact(4), new Node().append(1, 2).append(2, 6));
 
@@ -124,7 +178,10 @@ final class MergedLogTest {
   @Test
   @Tag("ci")
   void the_committed_entries_are_kept_up_to_the_first_that_is_intact_nowhere() throws IOException {
-    for (long seed = SEED; seed < SEED + CLUSTERS; seed++) {
+    List<Long> wrongGuesses = new ArrayList<>();
+    for (long seed :
+        LongStream.concat(LongStream.of(HARD_SEEDS), LongStream.range(SEED, SEED + CLUSTERS))
+            .toArray()) {
       Random random = new Random(new SplittableRandom(seed).nextLong());
       List<Node> nodes = Arrays.asList(new Node(), new Node(), new Node());
       List<Long> committed = runRaft(nodes, random);
@@ -150,26 +207,24 @@ final class MergedLogTest {
       }
 
       MergedLog log = merge(nodes.toArray(Node[]::new));
-      if (!log.last().equals(log.knownEnd())) {
-        // Below a lost entry, nothing may show that a rival of a higher term was not committed.
-        for (LogPosition rival : intact) {
-          if (rival.index() <= expected
-              && rival.index() > log.committedIndex()
-              && rival.term() > committed.get((int) rival.index() - 1)) {
-            expected = (int) rival.index() - 1;
-          }
-        }
-      }
-
       List<Long> terms = new ArrayList<>(committed.subList(0, (int) log.snapshot().index()));
       log.copyTo(part -> terms.add(((BackupPart.Entries) part).entries().getFirst().term()));
-      assertThat(terms.stream().limit(expected))
-          .as("seed %s", seed)
-          .containsExactlyElementsOf(committed.subList(0, expected));
-      assertThat(nodes.stream().flatMap(node -> node.logsAsLeader.stream()))
-          .as("seed %s: the result is a prefix of a leader's log", seed)
-          .anyMatch(each -> Collections.indexOfSubList(each, terms) == 0);
+      boolean isLogOfLeader =
+          nodes.stream()
+              .flatMap(node -> node.logsAsLeader.stream())
+              .anyMatch(each -> Collections.indexOfSubList(each, terms) == 0);
+      if (!isLogOfLeader
+          || Collections.indexOfSubList(terms, committed.subList(0, expected)) != 0) {
+        boolean endsEarly =
+            Collections.indexOfSubList(committed, terms) == 0 && !log.last().equals(log.knownEnd());
+        assertThat(endsEarly || log.firstContested().isPresent() || !log.assumedLinks().isEmpty())
+            .as("seed %s: %s in place of %s is reported", seed, terms, committed)
+            .isTrue();
+        wrongGuesses.add(seed);
+      }
     }
+    // The default run allows none. A long run meets folders that fit two histories.
+    assertThat(wrongGuesses).hasSizeLessThanOrEqualTo(CLUSTERS / 2_000);
   }
 
   /**

@@ -12,8 +12,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FolderRepairTest {
 
@@ -117,6 +120,73 @@ class FolderRepairTest {
       folder.remove(Watermark.COPY);
       assertThatThrownBy(() -> start(folder))
           .hasMessageContainingAll("watermark is missing or unreadable", "cannot repair");
+    }
+  }
+
+  @Test
+  void a_cut_log_is_noticed_if_both_watermarks_look_torn() throws IOException {
+    for (String name : Watermark.NAMES) {
+      FileDamage.FLIPPED_BIT.apply(killed, name, 20);
+      FileDamage.FLIPPED_BIT.apply(killed, name, 60);
+    }
+    assertEachCutIsSafeOrRefused(killed);
+  }
+
+  @Test
+  void a_cut_log_is_noticed_if_both_watermarks_are_older_than_their_last_sync() throws IOException {
+    MemoryFolder reopened = closed.copy();
+    RaftStorage storage = FileStorage.open(reopened, 10_000);
+    storage.recover(new StorageModel());
+    append(storage, TERM, 8, 10);
+    MemoryFolder rolled = killed.copy();
+    storage = FileStorage.open(rolled, 400);
+    storage.recover(new StorageModel());
+    append(storage, TERM, 8, 14);
+    for (String name : Watermark.NAMES) {
+      reopened.put(name, closed.bytes(name));
+      rolled.put(name, killed.bytes(name));
+    }
+
+    for (MemoryFolder folder : List.of(reopened, rolled)) {
+      String last = NumberedFile.SEGMENT.name(Manifest.read(folder).last());
+      FileDamage.TRUNCATED.apply(folder, last, (int) folder.size(last) - 20);
+      assertThat(FolderScan.of(folder).damage())
+          .anyMatch(line -> line.contains("watermark is older"));
+      assertThatThrownBy(() -> StorageModel.of(FileStorage.open(folder, 250)))
+          .hasMessageContaining("watermark is older");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, FIRST_WATERMARK_RECORD_BYTES})
+  void a_folder_of_a_release_that_never_synced_its_watermark_opens_if_its_end_is_complete(int zeros)
+      throws IOException {
+    killed.remove(IdentityCopy.NAME);
+    Watermark.NAMES.forEach(killed::remove);
+    killed.put(Watermark.NAME, new byte[zeros]);
+    assertThat(FolderScan.of(killed).damage()).isEmpty();
+    MemoryFolder withoutSnapshot = killed.copy();
+    withoutSnapshot.remove(NumberedFile.SNAPSHOT.name(2));
+    assertSafe(start(withoutSnapshot), "a repair");
+    MemoryFolder upgraded = killed.copy();
+    assertThat(start(upgraded)).hasToString(sound.toString());
+    for (int changes = 0; changes < upgraded.operations(); changes++) {
+      MemoryFolder folder = killed.copy();
+      folder.failAfter(changes);
+      assertThatThrownBy(() -> start(folder)).isInstanceOf(IOException.class);
+      folder.crash(new SplittableRandom(changes));
+      assertThat(start(folder)).as("after %s changes", changes).hasToString(sound.toString());
+    }
+
+    FileDamage.TRUNCATED.apply(killed, lastSegment, (int) killed.size(lastSegment) - 20);
+    assertThatThrownBy(() -> start(killed)).hasMessageContaining("may have lost its end");
+  }
+
+  private void assertEachCutIsSafeOrRefused(MemoryFolder original) throws IOException {
+    for (int size = 0; size < original.size(lastSegment); size++) {
+      MemoryFolder folder = original.copy();
+      FileDamage.TRUNCATED.apply(folder, lastSegment, size);
+      assertSafeOrRefused(folder, "cut at " + size);
     }
   }
 

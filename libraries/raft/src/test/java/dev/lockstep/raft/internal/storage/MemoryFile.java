@@ -92,10 +92,10 @@ final class MemoryFile {
    * Simulates a power failure. Of the unsynced data, the file keeps nothing, everything, a prefix,
    * or parts with holes between them.
    */
-  void crash(RandomGenerator random) {
+  void crash(RandomGenerator random, boolean mayTear) {
     int low = Math.min(size, storedSize);
     int high = Math.max(size, storedSize);
-    switch (tears ? random.nextInt(4) : 3 * random.nextInt(2)) {
+    switch (tears && mayTear ? random.nextInt(4) : 3 * random.nextInt(2)) {
       case 0 -> {
         dirty.clear();
         size = storedSize;

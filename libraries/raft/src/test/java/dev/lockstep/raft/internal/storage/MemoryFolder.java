@@ -61,7 +61,9 @@ public final class MemoryFolder implements StorageFolder {
     storeNames();
     files.clear();
     files.putAll(storedFiles);
-    files.values().forEach(file -> file.crash(random));
+    // A watermark lies within one sector. One may tear nevertheless, but two torn ones are damage.
+    String atomic = Watermark.NAMES.get((int) (operations % 2));
+    files.forEach((name, file) -> file.crash(random, !name.equals(atomic)));
   }
 
   /** Returns the number of changes and syncs that were attempted. */

@@ -241,9 +241,13 @@ class RandomDamageTest {
 
       byte[] bytes = folder.bytes(name);
       Fault fault = bytes.length == 0 ? Fault.DELETED : pick(List.of(Fault.values()));
+      int at = random.nextInt(Math.max(1, bytes.length));
+      // With release 9e96f2d3, a blank watermark is one that lags since the first start.
+      boolean blanks =
+          fault == Fault.ZEROED_PAGE ? at < Integer.BYTES : fault == Fault.TRUNCATED && at == 0;
       boolean lags =
           name.equals(Watermark.NAME)
-              && fault == Fault.OLDER_VERSION
+              && (fault == Fault.OLDER_VERSION || blanks)
               && truth.ending.equals("released");
       boolean isLastSegment =
           name.endsWith(".log") && name.compareTo(lastSegment(truth.folder)) >= 0;
@@ -253,7 +257,7 @@ class RandomDamageTest {
       }
       mayWatermarkLag |= lags;
       isLastSegmentSuspect |= isLastSegment;
-      int at = random.nextInt(Math.max(1, bytes.length));
+
       steps.add(fault + " " + name + " at " + at);
       switch (fault) {
         case OLDER_VERSION ->
