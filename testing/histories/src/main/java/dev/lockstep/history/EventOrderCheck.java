@@ -13,6 +13,7 @@ import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,8 @@ final class EventOrderCheck {
   private @Nullable StampedEvent latestInvocation;
   private @Nullable StampedEvent latestResponse;
   private @Nullable String firstInversion;
+  private @Nullable StampedEvent firstWithLatestValue;
+  private boolean isCoarse;
   private int inversions;
   private boolean hasEqualValues;
   private boolean hasEventWithoutValue;
@@ -77,6 +80,11 @@ final class EventOrderCheck {
     return inversions == 0 && !hasEqualValues && !hasEventWithoutValue;
   }
 
+  /** Returns the first event with the latest value, if the field has ever repeated a value. */
+  Optional<Place> startOfLastTie() {
+    return Optional.ofNullable(isCoarse ? firstWithLatestValue : null).map(StampedEvent::place);
+  }
+
   /**
    * Returns notes on the other orders of the events that the field suggests.
    *
@@ -100,7 +108,7 @@ final class EventOrderCheck {
                   field,
                   firstInversion,
                   inversions > 1 ? " (%,d such events)".formatted(inversions) : "");
-      notes.add(LogNote.Kind.OTHER_ORDER.note(text, sorter.ranks()));
+      notes.add(LogNote.Kind.OTHER_ORDER.note(text, sorter.ranksAndLines()));
     }
     if (withTies && sorter.firstTie().isPresent()) {
       String text =
@@ -108,12 +116,14 @@ final class EventOrderCheck {
                   + " every order of such events. If the file has them in their true order, remove"
                   + " `%s` or number the events in `index`; otherwise use a finer clock")
               .formatted(sorter.firstTie().get(), field);
-      notes.add(LogNote.Kind.EQUAL_TIMES.note(text, sorter.ranks()));
+      notes.add(LogNote.Kind.EQUAL_TIMES.note(text, sorter.ranksAndLines()));
     }
     return notes;
   }
 
   private void recordOffset(StampedEvent event) {
+    isCoarse |= firstWithLatestValue != null && event.timestamp().compareTo(firstWithLatestValue.timestamp()) == 0;
+    firstWithLatestValue = later(firstWithLatestValue, event);
     int index = event.place().index();
     if (index >= offsets.length) {
       int length = offsets.length;

@@ -59,6 +59,7 @@ final class HistoryBuilder {
 
   private int events;
   private boolean isCutOff;
+  private boolean hasSharedLine;
 
   /** The operation that the most recent event completed with ok, or null for any other event. */
   private @Nullable Operation justCompleted;
@@ -108,12 +109,13 @@ final class HistoryBuilder {
     }
     if (!isCutOff) {
       isCutOff = true;
+      int[] lastTie = byTime.startOfLastTie().filter(start -> !byIndex.confirmsFileOrder()).map(start -> new int[] {start.line(), start.index()}).orElseGet(() -> new int[0]);
       addNote(
           LogNote.Kind.CUT_OFF.note(
               ("the log was cut off after the event in %s, so it can show only a violation that no"
                    + " later event could explain. Check the complete log, or remove the incomplete"
                    + " end")
-                  .formatted(place)));
+                  .formatted(place), lastTie));
     }
   }
 
@@ -143,6 +145,7 @@ final class HistoryBuilder {
 
   /** Adds the next event of the log. */
   void add(HistoryEvent event) throws HistoryException {
+    hasSharedLine |= event.line() == place.line();
     place = new Place(event.line(), events, place.line());
     justCompleted = null;
     Value process =
@@ -218,10 +221,7 @@ final class HistoryBuilder {
     byTime.notes(all, events, /* withTies= */ !byIndex.confirmsFileOrder()).forEach(this::addNote);
     byIndex.notes(all, events, /* withTies= */ false).forEach(this::addNote);
     if (!finalInvocations.isEmpty()) {
-      addNote(
-          LogNote.Kind.FINAL_READS.note(
-              "the log marks operations as final, which matters only for the workload pn-counter",
-              finalInvocations.stream().toArray()));
+      FinalReads.note(all, finalInvocations, hasSharedLine, /* isCertain= */ LogNote.among(warnings).isEmpty()).ifPresent(this::addNote);
     }
     if (readsWithoutValue > 0) {
       warnings.add(

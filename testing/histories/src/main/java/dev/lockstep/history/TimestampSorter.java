@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Ranks the events of a history by their timestamps, preserving the order within each process. */
@@ -17,9 +18,14 @@ final class TimestampSorter {
     boolean isInvocation() {
       return position == operation.invoked();
     }
+
+    int line() {
+      return isInvocation() ? operation.invokedLine() : operation.returnedLine();
+    }
   }
 
   private final int[] ranks;
+  private final int[] lines;
   private @Nullable String firstTie;
 
   /**
@@ -30,6 +36,8 @@ final class TimestampSorter {
   TimestampSorter(List<Operation> operations, int eventCount, IntToDoubleFunction timeAt) {
     List<TimedEvent> events = sort(operations, eventCount, timeAt);
     ranks = new int[eventCount];
+    lines = new int[eventCount];
+    events.forEach(event -> lines[event.position()] = event.line());
     int rank = 0;
     int end = 0;
     while (end < events.size()) {
@@ -46,9 +54,9 @@ final class TimestampSorter {
     }
   }
 
-  /** Returns the rank of each position. Events share a rank only if their order may matter. */
-  int[] ranks() {
-    return ranks;
+  /** Returns the rank of each position, followed by the line of each. Events share a rank only if their order may matter. */
+  int[] ranksAndLines() {
+    return IntStream.concat(IntStream.of(ranks), IntStream.of(lines)).toArray();
   }
 
   /** Names the first response that precedes another client's invocation with the same time. */

@@ -81,11 +81,11 @@ public final class LinearizabilityChecker {
       throws HistoryException, InterruptedException {
     long deadline = System.nanoTime() + budget.time().toNanos();
     GuessCheck.Checker<HistoryVerdict, InterruptedException> check =
-        other -> search(other, deadline).result().verdict();
+        other -> search(other, deadline, /* explains= */ false).result().verdict();
     if (model.isBuiltIn()) {
       PairedValues.rejectIfMisread(history, check);
     }
-    LinearizabilityReport report = search(history, deadline);
+    LinearizabilityReport report = search(history, deadline, /* explains= */ true);
     Linearizability found = report.result();
     Optional<String> guess = GuessCheck.findDecisiveGuess(found.verdict(), history, check);
     if (guess.isEmpty()) {
@@ -103,7 +103,12 @@ public final class LinearizabilityChecker {
         Optional.empty());
   }
 
-  private LinearizabilityReport search(History history, long deadline)
+  /**
+   * Searches for a linearization.
+   *
+   * @param explains whether to minimise a counterexample, which can take far longer than the verdict
+   */
+  private LinearizabilityReport search(History history, long deadline, boolean explains)
       throws HistoryException, InterruptedException {
     List<HistoryPartition<?>> partitions = partitions(history);
     int operations = partitions.stream().mapToInt(HistoryPartition::length).sum();
@@ -124,17 +129,17 @@ public final class LinearizabilityChecker {
               .filter(tried -> tried.status() == LinearizationSearch.Status.NOT_LINEARIZABLE)
               .findFirst();
       if (failed.isPresent()) {
-        FailureExplainer.ExplainedFailure found = failed.get().explainFailure(deadline);
+        Optional<FailureExplainer.ExplainedFailure> found = explains ? Optional.of(failed.get().explainFailure(deadline)) : Optional.empty();
         return new LinearizabilityReport(
             new Linearizability(
                 HistoryVerdict.VIOLATED,
                 operations,
                 partitions.size(),
-                Optional.of(found.failure()),
+                found.map(FailureExplainer.ExplainedFailure::failure),
                 Optional.empty(),
                 List.of(),
                 storedConfigurations(partitions)),
-            found.reason());
+            found.flatMap(FailureExplainer.ExplainedFailure::reason));
       }
       open =
           open.stream()

@@ -10,7 +10,8 @@ import java.util.List;
  * @param transactions the transactions along the cycle. If an edge relies on one version being
  *     older than another, the transactions that prove this are added at the end of the list
  * @param sentences the explanation. For a cycle, the list has one sentence for each edge, followed
- *     by one sentence for each pair of versions whose order had to be proved
+ *     by one sentence for each pair of versions whose order had to be proved. Of these, only the
+ *     sentence of an edge begins with the name of the transaction at the same index
  */
 public record Anomaly(
     AnomalyKind kind, Order order, List<Transaction> transactions, List<String> sentences) {

@@ -24,7 +24,7 @@ import java.util.Set;
  */
 final class EventualCounterRule implements WorkloadRule {
 
-  /** The positions at which the marked operations were invoked. */
+  /** The numbers of the note {@link LogNote.Kind#FINAL_READS}. */
   private final Set<Integer> markedFinal = new HashSet<>();
 
   EventualCounterRule(History history) {
@@ -44,7 +44,7 @@ final class EventualCounterRule implements WorkloadRule {
       boolean isFinal =
           markedFinal.isEmpty()
               ? read.equals(reads.getLast())
-              : markedFinal.contains(read.invoked());
+              : markedFinal.contains(read.invoked()) || (read.invokedLine() > 0 && markedFinal.contains(-read.invokedLine()));
       boolean mayBeFinal = markedFinal.isEmpty() && read.equals(lastOfProcess.get(read.process()));
       hasFinalRead |= isFinal;
       if (!checkRange(read, adds, findings)) {

@@ -9,6 +9,7 @@ import dev.lockstep.cluster.internal.protocol.Call;
 import dev.lockstep.cluster.internal.protocol.Judgement;
 import dev.lockstep.cluster.internal.protocol.Message;
 import dev.lockstep.cluster.internal.protocol.MessageJson;
+import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.report.internal.HtmlReportTemplate;
 import dev.lockstep.report.internal.PageJson;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -55,9 +55,6 @@ final class ClusterPage {
   private static final int MAX_FIELDS_CHARACTERS = 160;
   private static final int MAX_FIELD_CHARACTERS = 20;
   private static final List<String> ENVELOPE_FIELDS = List.of("type", "msg_id", "in_reply_to");
-
-  /** Matches the mentions of lines that the page turns into links to messages. */
-  private static final Pattern NAMED_LINE = Pattern.compile("\\bline (\\d{1,9})\\b(?!, col| of )");
 
   private final ClusterResult result;
   private final SavedRun run;
@@ -121,17 +118,22 @@ final class ClusterPage {
       int first = 1 + windowStart(line, MESSAGE_WINDOW, all);
       shown.set(first, first + MESSAGE_WINDOW);
     }
+    BitSet offending = new BitSet();
     for (Judgement check : result.checks().values()) {
       for (int line : check.offendingLines()) {
+        offending.set(line);
         shown.set(Math.max(1, line - EVIDENCE_WINDOW / 2), line + EVIDENCE_WINDOW / 2);
       }
     }
-    result.checks().values().stream()
-        .flatMap(check -> check.details().stream())
-        .flatMap(text -> NAMED_LINE.matcher(text).results())
-        .map(match -> Integer.parseInt(match.group(1)))
-        .filter(line -> line <= all)
-        .forEach(shown::set);
+    // Explanations link to both messages of an offending call, and to final reads that disagree.
+    boolean hasExplanation = result.assessment().outcome() != Outcome.HOLDS;
+    run.calls().stream()
+        .filter(call -> (hasExplanation && call.isFinal()) || offending.get(call.reply().orElse(call.request()).line()))
+        .limit(MESSAGE_WINDOW)
+        .forEach(call -> {
+          shown.set(call.request().line());
+          call.reply().ifPresent(reply -> shown.set(reply.line()));
+        });
     ObjectNode traffic = MessageJson.MAPPER.createObjectNode();
     ArrayNode sent = traffic.putArray("sent");
     run.folder()

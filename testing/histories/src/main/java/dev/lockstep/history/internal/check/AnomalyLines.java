@@ -22,7 +22,9 @@ final class AnomalyLines {
    */
   private static final int MAX_STEPS = 12;
 
-  private static final Pattern EDGE = Pattern.compile("T\\d+ comes before ");
+  /** The spaces in front of the items of a list that each begin with a transaction's name. */
+  private static final Pattern BETWEEN_ITEMS = Pattern.compile("(?<=:|\\);) (?=T\\d+ )");
+
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s,;()]+");
 
   private AnomalyLines() {}
@@ -42,11 +44,11 @@ final class AnomalyLines {
       anomaly.sentences().forEach(sentence -> lines.add("    " + sentence + "."));
       return lines;
     }
-    addBullets(cycle, lines);
+    addBullets(cycle, /* hasItems= */ false, lines);
     lines.add("    So " + transactions.getFirst().name() + " comes before itself.");
     if (anomaly.sentences().size() > cycle.size()) {
       lines.add("    No other order of these writes is possible:");
-      addBullets(anomaly.sentences().subList(cycle.size(), anomaly.sentences().size()), lines);
+      addBullets(anomaly.sentences().subList(cycle.size(), anomaly.sentences().size()), /* hasItems= */ true, lines);
     }
     return lines;
   }
@@ -56,12 +58,19 @@ final class AnomalyLines {
    * no single cycle.
    */
   static List<String> cycle(Anomaly anomaly) {
-    return anomaly.sentences().stream().takeWhile(text -> EDGE.matcher(text).lookingAt()).toList();
+    List<String> sentences = anomaly.sentences();
+    List<Transaction> transactions = anomaly.transactions();
+    int limit = anomaly.kind().isCycle() ? Math.min(sentences.size(), transactions.size()) : 0;
+    int edges = 0;
+    while (edges < limit && sentences.get(edges).startsWith(transactions.get(edges).name())) {
+      edges++;
+    }
+    return sentences.subList(0, edges);
   }
 
-  private static void addBullets(List<String> sentences, List<String> lines) {
+  private static void addBullets(List<String> sentences, boolean hasItems, List<String> lines) {
     for (String sentence : sentences.subList(0, Math.min(MAX_SENTENCES, sentences.size()))) {
-      String[] parts = sentence.split("(?<=this cycle:|\\);) (?=T\\d+ before )", -1);
+      String[] parts = hasItems ? BETWEEN_ITEMS.split(sentence, -1) : new String[] {sentence};
       for (int i = 0; i < parts.length; i++) {
         lines.add((i == 0 ? "    - " : "        ") + parts[i] + (i == parts.length - 1 ? "." : ""));
       }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -34,18 +35,19 @@ final class AlternativeHistories {
   private AlternativeHistories() {}
 
   /**
-   * Returns the history in which operations are pending if they succeeded on {@code line} or later.
+   * Returns the history in which operations are pending if they succeeded after {@code line}, or on it at {@code position} or later.
    */
-  static History answeredBefore(int line, History history) {
+  static History answeredBefore(int line, int position, History history) {
+    Predicate<Operation> isLate = one -> one.returnedLine() > line || (one.returnedLine() == line && one.returned() >= position);
     List<Operation> operations =
         history.operations().stream()
-            .map(one -> one.isOk() && one.returnedLine() >= line ? asPending(one) : one)
+            .map(one -> one.isOk() && isLate.test(one) ? asPending(one) : one)
             .toList();
-    return derive(history, operations, position -> position, /* isCutOff= */ true);
+    return derive(history, operations, at -> at, /* isCutOff= */ true);
   }
 
   /** Returns the history with its events in the order of their ranks. */
-  static History sorted(int[] ranks, History history) {
+  static History sorted(EventRanks ranks, History history) {
     return reorder(history, events(ranks, history));
   }
 
@@ -57,7 +59,7 @@ final class AlternativeHistories {
    * can keep the order of its own operations, between the two. If several clients have such an
    * order, no single history can keep them all, so each of the histories prefers another client.
    */
-  static List<Supplier<History>> relaxed(int[] ranks, History history) {
+  static List<Supplier<History>> relaxed(EventRanks ranks, History history) {
     List<Event> events = events(ranks, history);
     Map<Integer, Set<Value>> orderedClients = new LinkedHashMap<>();
     Map<Value, Integer> lastRank = new HashMap<>();
@@ -92,15 +94,16 @@ final class AlternativeHistories {
         .toList();
   }
 
-  private static List<Event> events(int[] ranks, History history) {
-    // A program may have appended operations to its copy of the history.
-    IntUnaryOperator rank = position -> position < ranks.length ? ranks[position] : position + 1;
+  private static List<Event> events(EventRanks ranks, History history) {
+    // Each client keeps its own order, even if a program has changed its copy of the history.
+    Map<Value, Integer> latest = new HashMap<>();
     List<Event> events = new ArrayList<>();
     for (Operation one : history.operations()) {
-      events.add(new Event(rank.applyAsInt(one.invoked()), one.invoked(), one.process(), true));
+      int rank = latest.merge(one.process(), ranks.of(one.invoked(), one.invokedLine()), Math::max);
+      events.add(new Event(rank, one.invoked(), one.process(), true));
       if (!one.isPending()) {
-        events.add(
-            new Event(rank.applyAsInt(one.returned()), one.returned(), one.process(), false));
+        rank = latest.merge(one.process(), ranks.of(one.returned(), one.returnedLine()), Math::max);
+        events.add(new Event(rank, one.returned(), one.process(), false));
       }
     }
     events.sort(Comparator.comparingInt(Event::rank).thenComparingInt(Event::position));
@@ -141,7 +144,7 @@ final class AlternativeHistories {
       History history, List<Operation> operations, IntUnaryOperator moved, boolean isCutOff) {
     List<String> notes = new ArrayList<>();
     LogNote.find(Kind.FINAL_READS, history.warnings())
-        .map(note -> Arrays.stream(note.numbers()).map(moved).toArray())
+        .map(note -> Arrays.stream(note.numbers()).map(at -> at < 0 ? at : moved.applyAsInt(at)).toArray())
         .ifPresent(positions -> notes.add(Kind.FINAL_READS.note("", positions).serialize()));
     if (isCutOff) {
       notes.add(Kind.CUT_OFF.note("").serialize());

@@ -47,16 +47,27 @@ public final class GuessCheck {
               if (holds) {
                 yield note.kind() == Kind.DAMAGED_OTHER_LINE;
               }
-              certain = AlternativeHistories.answeredBefore(note.numbers()[0], certain);
+              certain = AlternativeHistories.answeredBefore(note.numbers()[0], 0, certain);
               yield check.apply(certain) == verdict;
             }
-            // If the file is out of order, the missing events may have happened before the others.
-            case CUT_OFF -> !holds && LogNote.find(Kind.OTHER_ORDER, history.warnings()).isEmpty();
+            case CUT_OFF -> {
+              // If the file is out of order, the missing events may have happened before the others.
+              if (holds || LogNote.find(Kind.OTHER_ORDER, history.warnings()).isPresent()) {
+                yield false;
+              }
+              int[] lastTie = note.numbers();
+              if (lastTie.length == 0) {
+                yield true;
+              }
+              // A missing invocation may have the same time as the last responses, and explain them.
+              certain = AlternativeHistories.answeredBefore(lastTie[0], lastTie[1], certain);
+              yield check.apply(certain) == verdict;
+            }
             case OTHER_ORDER ->
-                check.apply(AlternativeHistories.sorted(note.numbers(), certain)) == verdict;
+                check.apply(AlternativeHistories.sorted(new EventRanks(note), certain)) == verdict;
             case EQUAL_TIMES ->
                 holds
-                    || isAnyViolated(AlternativeHistories.relaxed(note.numbers(), certain), check);
+                    || isAnyViolated(AlternativeHistories.relaxed(new EventRanks(note), certain), check);
             case FINAL_READS -> true;
           };
       if (!isValid) {

@@ -12,6 +12,7 @@ import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Keys;
+import dev.lockstep.history.Operation;
 import dev.lockstep.history.TestHistories;
 import dev.lockstep.history.internal.LogNote;
 import dev.lockstep.history.internal.verdict.GuessCheck;
@@ -21,6 +22,7 @@ import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.workload.WorkloadChecker;
 import java.nio.charset.Charset;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -296,6 +298,65 @@ class HistoryRequestTest {
     assertThat(PN_COUNTER.check(readText(log)).assessment())
         .isEqualTo(Assessment.of(VIOLATED, List.of()));
     assertThat(PN_COUNTER.outcome(log + call(3, "read;nil;0", 1, 2))).isEqualTo(VIOLATED);
+  }
+
+  @Test
+  void final_reads_cause_no_warning_if_they_cannot_matter() throws Exception {
+    for (String result : List.of("1", "[1]", "#{1}")) {
+      assertThat(readText(call(0, "add;1;1", 1, 2) + call(1, "read;nil;" + result, "3 :final? true", 4)).warnings()).isEmpty();
+    }
+  }
+
+  @Test
+  void dropping_the_marks_of_final_reads_changes_no_result() throws Exception {
+    Random random = new Random(1);
+    for (int run = 0; run < 500; run++) {
+      StringBuilder log = new StringBuilder();
+      int[] marks = random.ints(2, 1, 4).map(number -> 2 * number).sorted().toArray();
+      for (int at = 0; at < 8; at += 2) {
+        String operation = random.nextInt(at + 1) == 0 ? "add;1;1" : "read;nil;" + random.nextInt(3);
+        log.append(call(random.nextInt(3), operation, at + " :final? " + (Arrays.binarySearch(marks, at) >= 0), at + 1));
+      }
+      History read = readText(log.toString());
+      History marked = new History(read.name(), read.operations(), 0, List.of(LogNote.Kind.FINAL_READS.note("", marks).serialize()));
+
+      assertThat(WorkloadChecker.pnCounter().check(read)).as("%s", log).isEqualTo(WorkloadChecker.pnCounter().check(marked));
+    }
+  }
+
+  @ParameterizedTest
+  @FieldSource({"SAFETY", "EVENTUAL", "TRANSACTIONS"})
+  void a_filtered_and_renumbered_copy_keeps_its_verdict(Subject model) throws Exception {
+    for (int begin : new int[] {5, 20, 21}) {
+      String rest = call(0, model.update(), 10, 20) + call(1, model.observation(), begin + " :final? true", 30);
+      History all = readText(call(2, model.observation(), 1, 40) + rest);
+      List<Operation> kept = all.operations().stream().skip(1)
+          .map(one -> new Operation(one.number() - 1, one.process(), one.function(), one.key(), one.argument(), one.result(), one.outcome(), one.invoked() - 2, one.returned() - 2, one.invokedLine(), one.returnedLine())).toList();
+
+      assertThat(model.check(new History("copy", kept, 0, all.warnings())).assessment().outcome()).isEqualTo(model.outcome(rest));
+    }
+  }
+
+  @Test
+  void a_missing_invocation_may_have_the_last_time_of_a_coarse_clock() throws Exception {
+    String read = call(0, "read;nil;7", 1, 1);
+
+    assertThat(REGISTER.outcome(read + call(1, "write;7;7", 1, 2))).isEqualTo(INCONCLUSIVE);
+    assertThat(REGISTER.outcome(read + "{:proc")).isEqualTo(INCONCLUSIVE);
+    assertThat(REGISTER.outcome(read + call(1, "write;7;7", 2, 2) + "{:proc")).isEqualTo(VIOLATED);
+  }
+
+  @Test
+  void a_stale_read_in_a_busy_millisecond_log_is_confirmed_long_before_the_time_limit() throws Exception {
+    StringBuilder log = new StringBuilder();
+    for (int i = 0; i < 600; i++) {
+      log.append(call(i % 5, "write;" + i + ";" + i, i / 15, i / 15));
+      log.append(call(i % 3, "read;nil;" + (i == 500 ? 0 : i), i / 15, i / 15));
+    }
+    HistoryResult result = HistoryRequest.linearizability(Model.REGISTER).timeLimit(Duration.ofMinutes(1)).build().check(readText(log.toString()));
+
+    assertThat(result.assessment().outcome()).isEqualTo(VIOLATED);
+    assertThat(result.elapsed()).isLessThan(Duration.ofMinutes(1));
   }
 
   @Test
