@@ -65,6 +65,24 @@ final class HistoryPartition<S> {
     this.asRegister = asRegister;
   }
 
+  /**
+   * Returns the partitions to search if the operations of one process may overlap. The first that
+   * finishes decides. A search in the order of each process has far fewer choices, but cannot use the
+   * special checks of a built-in model, which for registers are enough.
+   */
+  List<HistoryPartition<?>> forOverlappingProcesses(Supplier<HistoryPartition<?>> copy) {
+    if (!new ProcessOrderedModel<>(object, operations).isNeeded() || asRegister.get().isPresent()) {
+      return List.of(this);
+    }
+    // The searches may run in different threads, so they must not share a built-in object.
+    HistoryPartition<?> ordered = copy.get().inProcessOrder();
+    return object instanceof ObjectModelAdapter ? List.of(ordered) : List.of(this, ordered);
+  }
+
+  private HistoryPartition<?> inProcessOrder() {
+    return new HistoryPartition<>(key, new ObjectModelAdapter<>(new ProcessOrderedModel<>(object, operations)), operations, DirectCheck.NONE, DirectCheck.NONE, Optional::empty);
+  }
+
   Value key() {
     return key;
   }

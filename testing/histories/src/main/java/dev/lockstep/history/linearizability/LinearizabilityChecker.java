@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -81,11 +83,11 @@ public final class LinearizabilityChecker {
       throws HistoryException, InterruptedException {
     long deadline = System.nanoTime() + budget.time().toNanos();
     GuessCheck.Checker<HistoryVerdict, InterruptedException> check =
-        other -> search(other, deadline, /* explains= */ false).result().verdict();
+        other -> search(other, deadline, /* isAlternative= */ true).result().verdict();
     if (model.isBuiltIn()) {
       PairedValues.rejectIfMisread(history, check);
     }
-    LinearizabilityReport report = search(history, deadline, /* explains= */ true);
+    LinearizabilityReport report = search(history, deadline, /* isAlternative= */ false);
     Linearizability found = report.result();
     Optional<String> guess = GuessCheck.findDecisiveGuess(found.verdict(), history, check);
     if (guess.isEmpty()) {
@@ -106,11 +108,11 @@ public final class LinearizabilityChecker {
   /**
    * Searches for a linearization.
    *
-   * @param explains whether to minimise a counterexample, which can take far longer than the verdict
+   * @param isAlternative whether the history is another reading of the log. Its counterexample is not needed, and minimising it could take far longer than the verdict
    */
-  private LinearizabilityReport search(History history, long deadline, boolean explains)
+  private LinearizabilityReport search(History history, long deadline, boolean isAlternative)
       throws HistoryException, InterruptedException {
-    List<HistoryPartition<?>> partitions = partitions(history);
+    List<HistoryPartition<?>> partitions = partitions(history, isAlternative);
     int operations = partitions.stream().mapToInt(HistoryPartition::length).sum();
     long steps = FIRST_ROUND_STEPS;
     List<HistoryPartition<?>> open = partitions;
@@ -129,7 +131,7 @@ public final class LinearizabilityChecker {
               .filter(tried -> tried.status() == LinearizationSearch.Status.NOT_LINEARIZABLE)
               .findFirst();
       if (failed.isPresent()) {
-        Optional<FailureExplainer.ExplainedFailure> found = explains ? Optional.of(failed.get().explainFailure(deadline)) : Optional.empty();
+        Optional<FailureExplainer.ExplainedFailure> found = isAlternative ? Optional.empty() : Optional.of(failed.get().explainFailure(deadline));
         return new LinearizabilityReport(
             new Linearizability(
                 HistoryVerdict.VIOLATED,
@@ -141,10 +143,8 @@ public final class LinearizabilityChecker {
                 storedConfigurations(partitions)),
             found.flatMap(FailureExplainer.ExplainedFailure::reason));
       }
-      open =
-          open.stream()
-              .filter(tried -> tried.status() == LinearizationSearch.Status.UNFINISHED)
-              .toList();
+      Set<Value> decided = open.stream().filter(tried -> tried.status() != LinearizationSearch.Status.UNFINISHED).map(HistoryPartition::key).collect(Collectors.toSet());
+      open = open.stream().filter(tried -> !decided.contains(tried.key())).toList();
       exhausted =
           open.isEmpty() ? Optional.empty() : exhaustedBudget(partitions, operations, deadline);
       steps = Math.min(MAX_ROUND_STEPS, steps * 4);
@@ -176,7 +176,7 @@ public final class LinearizabilityChecker {
     return partitions.stream().mapToLong(HistoryPartition::size).sum();
   }
 
-  private List<HistoryPartition<?>> partitions(History history) throws HistoryException {
+  private List<HistoryPartition<?>> partitions(History history, boolean isAlternative) throws HistoryException {
     Map<Value, List<Operation>> byKey = new LinkedHashMap<>();
     for (Operation operation : history.operations()) {
       validate(history, operation);
@@ -188,7 +188,10 @@ public final class LinearizabilityChecker {
     }
     List<HistoryPartition<?>> partitions = new ArrayList<>();
     ModelSemantics.PartitionFactory factory = model.partitions().apply(history);
-    byKey.forEach((key, operations) -> partitions.add(factory.create(key, operations)));
+    byKey.forEach((key, operations) -> {
+      HistoryPartition<?> partition = factory.create(key, operations);
+      partitions.addAll(isAlternative ? partition.forOverlappingProcesses(() -> factory.create(key, operations)) : List.of(partition));
+    });
     partitions.sort(Comparator.comparingInt(HistoryPartition::length));
     return partitions;
   }

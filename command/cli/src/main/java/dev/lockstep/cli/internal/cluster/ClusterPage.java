@@ -76,6 +76,10 @@ final class ClusterPage {
     overview.put("title", ClusterResult.title(run.manifest()));
     overview.put("program", String.join(" ", run.manifest().command()));
     result.figures().forEach(overview.putArray("figures")::add);
+    if (run.problems().isEmpty()) {
+      // The page shows the warnings of a complete run above the checks, and not among their details.
+      result.checks().forEach((name, check) -> check.details().forEach(overview.withObjectProperty(name).putArray("details")::add));
+    }
     ObjectNode stderr = overview.putObject("stderr");
     for (String node : run.manifest().nodeNames()) {
       stderr.put(node, run.folder().stderrTail(node, MAX_STDERR_BYTES));

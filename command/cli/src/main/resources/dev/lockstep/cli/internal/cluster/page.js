@@ -28,9 +28,7 @@ function withLinks(text) {
 }
 
 function checkSection(name) {
-  const { verdict, summary, lines } = result[name];
-  // The warnings of all checks are shown above the sections.
-  const details = result[name].details.filter((line) => !result.warnings.includes(line.replace(/^warning:/, name + ":")));
+  const { verdict, summary, details, lines } = result[name];
   return h("section", {}, h("h2", {}, badge(verdict), " ", name, ": ", withLinks(summary)),
     details.length > 0 ? h("pre", {}, withLinks(details.join("\n"))) : null,
     h("p", { class: "tools" }, lines.slice(0, MAX_LINKS).map((line) => h("a", { href: "#messages-" + line }, "line " + line))));

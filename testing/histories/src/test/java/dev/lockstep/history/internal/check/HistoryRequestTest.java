@@ -17,6 +17,9 @@ import dev.lockstep.history.TestHistories;
 import dev.lockstep.history.internal.LogNote;
 import dev.lockstep.history.internal.verdict.GuessCheck;
 import dev.lockstep.history.model.Model;
+import dev.lockstep.history.model.ObjectModel;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
@@ -357,6 +360,41 @@ class HistoryRequestTest {
 
     assertThat(result.assessment().outcome()).isEqualTo(VIOLATED);
     assertThat(result.elapsed()).isLessThan(Duration.ofMinutes(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"19, INCONCLUSIVE", "18, VIOLATED"})
+  void a_model_of_the_user_copes_with_many_operations_in_one_millisecond(int seen, Outcome expected) throws Exception {
+    ObjectModel<Value> register = new ObjectModel<>() {
+      @Override
+      public List<Value> initial() {
+        return List.of(Value.Nil.NIL);
+      }
+
+      @Override
+      public List<Value> step(Value state, Operation one) {
+        return one.function().equals("write") || one.result().equals(state) ? List.of(one.result()) : List.of();
+      }
+    };
+    StringBuilder log = new StringBuilder();
+    for (int i = 0; i < 30; i++) {
+      log.append(call(i / 10, "write;" + i + ";" + i, 1, 1));
+    }
+    History history = readText(log + call(0, "read;nil;" + seen, 2, 2));
+    HistoryRequest request = HistoryRequest.linearizability(register).budget(new Budget(20_000, Budget.DEFAULT.time())).build();
+
+    assertThat(request.check(history).assessment().outcome()).isEqualTo(expected);
+  }
+
+  @Test
+  void a_mutex_copes_with_many_operations_in_one_millisecond() throws Exception {
+    StringBuilder log = new StringBuilder();
+    for (int i = 0; i < 24; i++) {
+      log.append(call(i % 3, "acquire;nil;nil", 1, 1)).append(call(i % 3, "release;nil;nil", 1, 1));
+    }
+    HistoryRequest request = HistoryRequest.linearizability(Model.MUTEX).build();
+
+    assertThat(request.check(readText(log + call(0, "release;nil;nil", 2, 2))).assessment().outcome()).isEqualTo(VIOLATED);
   }
 
   @Test
