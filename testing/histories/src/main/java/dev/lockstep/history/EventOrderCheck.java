@@ -122,7 +122,9 @@ final class EventOrderCheck {
   }
 
   private void recordOffset(StampedEvent event) {
-    isCoarse |= firstWithLatestValue != null && event.timestamp().compareTo(firstWithLatestValue.timestamp()) == 0;
+    isCoarse |=
+        firstWithLatestValue != null
+            && event.timestamp().compareTo(firstWithLatestValue.timestamp()) == 0;
     firstWithLatestValue = later(firstWithLatestValue, event);
     int index = event.place().index();
     if (index >= offsets.length) {

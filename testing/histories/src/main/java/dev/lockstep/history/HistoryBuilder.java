@@ -109,13 +109,19 @@ final class HistoryBuilder {
     }
     if (!isCutOff) {
       isCutOff = true;
-      int[] lastTie = byTime.startOfLastTie().filter(start -> !byIndex.confirmsFileOrder()).map(start -> new int[] {start.line(), start.index()}).orElseGet(() -> new int[0]);
+      int[] lastTie =
+          byTime
+              .startOfLastTie()
+              .filter(start -> !byIndex.confirmsFileOrder())
+              .map(start -> new int[] {start.line(), start.index()})
+              .orElseGet(() -> new int[0]);
       addNote(
           LogNote.Kind.CUT_OFF.note(
               ("the log was cut off after the event in %s, so it can show only a violation that no"
                    + " later event could explain. Check the complete log, or remove the incomplete"
                    + " end")
-                  .formatted(place), lastTie));
+                  .formatted(place),
+              lastTie));
     }
   }
 
@@ -221,7 +227,12 @@ final class HistoryBuilder {
     byTime.notes(all, events, /* withTies= */ !byIndex.confirmsFileOrder()).forEach(this::addNote);
     byIndex.notes(all, events, /* withTies= */ false).forEach(this::addNote);
     if (!finalInvocations.isEmpty()) {
-      FinalReads.note(all, finalInvocations, hasSharedLine, /* isCertain= */ LogNote.among(warnings).isEmpty()).ifPresent(this::addNote);
+      FinalReads.note(
+              all,
+              finalInvocations,
+              hasSharedLine,
+              /* isCertain= */ LogNote.among(warnings).isEmpty())
+          .ifPresent(this::addNote);
     }
     if (readsWithoutValue > 0) {
       warnings.add(

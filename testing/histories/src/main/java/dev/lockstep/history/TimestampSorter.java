@@ -54,7 +54,10 @@ final class TimestampSorter {
     }
   }
 
-  /** Returns the rank of each position, followed by the line of each. Events share a rank only if their order may matter. */
+  /**
+   * Returns the rank of each position, followed by the line of each. Events share a rank only if
+   * their order may matter.
+   */
   int[] ranksAndLines() {
     return IntStream.concat(IntStream.of(ranks), IntStream.of(lines)).toArray();
   }

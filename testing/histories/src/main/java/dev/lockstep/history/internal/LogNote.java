@@ -39,7 +39,10 @@ public record LogNote(Kind kind, String text, String data) {
 
   /** The kinds of note. */
   public enum Kind implements Diagnostic.Code {
-    /** A field gives another order than the file. The numbers are the ranks of the events by it, followed by their lines. */
+    /**
+     * A field gives another order than the file. The numbers are the ranks of the events by it,
+     * followed by their lines.
+     */
     OTHER_ORDER,
     /**
      * The file puts a response before another client's invocation with the same time. The numbers
@@ -50,10 +53,14 @@ public record LogNote(Kind kind, String text, String data) {
     DAMAGED_ANSWER,
     /** A damaged line cannot be a wrong response. The only number is that of the line. */
     DAMAGED_OTHER_LINE,
-    /** The end of the log is missing. If the clock is coarse, the numbers are the line and the position of the first event with the last time. Otherwise there are none. */
+    /**
+     * The end of the log is missing. If the clock is coarse, the numbers are the line and the
+     * position of the first event with the last time. Otherwise there are none.
+     */
     CUT_OFF,
     /**
-     * Operations have the field {@code final?}. The numbers are the negated lines of their invocations or, if events share a line, their positions.
+     * Operations have the field {@code final?}. The numbers are the negated lines of their
+     * invocations or, if events share a line, their positions.
      */
     FINAL_READS;
 

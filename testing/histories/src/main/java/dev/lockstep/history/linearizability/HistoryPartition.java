@@ -67,8 +67,8 @@ final class HistoryPartition<S> {
 
   /**
    * Returns the partitions to search if the operations of one process may overlap. The first that
-   * finishes decides. A search in the order of each process has far fewer choices, but cannot use the
-   * special checks of a built-in model, which for registers are enough.
+   * finishes decides. A search in the order of each process has far fewer choices, but cannot use
+   * the special checks of a built-in model, which for registers are enough.
    */
   List<HistoryPartition<?>> forOverlappingProcesses(Supplier<HistoryPartition<?>> copy) {
     if (!new ProcessOrderedModel<>(object, operations).isNeeded() || asRegister.get().isPresent()) {
@@ -80,7 +80,13 @@ final class HistoryPartition<S> {
   }
 
   private HistoryPartition<?> inProcessOrder() {
-    return new HistoryPartition<>(key, new ObjectModelAdapter<>(new ProcessOrderedModel<>(object, operations)), operations, DirectCheck.NONE, DirectCheck.NONE, Optional::empty);
+    return new HistoryPartition<>(
+        key,
+        new ObjectModelAdapter<>(new ProcessOrderedModel<>(object, operations)),
+        operations,
+        DirectCheck.NONE,
+        DirectCheck.NONE,
+        Optional::empty);
   }
 
   Value key() {

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a history is linearizable (Herlihy and Wing 1990). Linearizability is a local
@@ -108,7 +108,8 @@ public final class LinearizabilityChecker {
   /**
    * Searches for a linearization.
    *
-   * @param isAlternative whether the history is another reading of the log. Its counterexample is not needed, and minimising it could take far longer than the verdict
+   * @param isAlternative whether the history is another reading of the log. Its counterexample is
+   *     not needed, and minimising it could take far longer than the verdict
    */
   private LinearizabilityReport search(History history, long deadline, boolean isAlternative)
       throws HistoryException, InterruptedException {
@@ -131,7 +132,8 @@ public final class LinearizabilityChecker {
               .filter(tried -> tried.status() == LinearizationSearch.Status.NOT_LINEARIZABLE)
               .findFirst();
       if (failed.isPresent()) {
-        Optional<FailureExplainer.ExplainedFailure> found = isAlternative ? Optional.empty() : Optional.of(failed.get().explainFailure(deadline));
+        Optional<FailureExplainer.ExplainedFailure> found =
+            isAlternative ? Optional.empty() : Optional.of(failed.get().explainFailure(deadline));
         return new LinearizabilityReport(
             new Linearizability(
                 HistoryVerdict.VIOLATED,
@@ -143,7 +145,11 @@ public final class LinearizabilityChecker {
                 storedConfigurations(partitions)),
             found.flatMap(FailureExplainer.ExplainedFailure::reason));
       }
-      Set<Value> decided = open.stream().filter(tried -> tried.status() != LinearizationSearch.Status.UNFINISHED).map(HistoryPartition::key).collect(Collectors.toSet());
+      Set<Value> decided =
+          open.stream()
+              .filter(tried -> tried.status() != LinearizationSearch.Status.UNFINISHED)
+              .map(HistoryPartition::key)
+              .collect(Collectors.toSet());
       open = open.stream().filter(tried -> !decided.contains(tried.key())).toList();
       exhausted =
           open.isEmpty() ? Optional.empty() : exhaustedBudget(partitions, operations, deadline);
@@ -176,7 +182,8 @@ public final class LinearizabilityChecker {
     return partitions.stream().mapToLong(HistoryPartition::size).sum();
   }
 
-  private List<HistoryPartition<?>> partitions(History history, boolean isAlternative) throws HistoryException {
+  private List<HistoryPartition<?>> partitions(History history, boolean isAlternative)
+      throws HistoryException {
     Map<Value, List<Operation>> byKey = new LinkedHashMap<>();
     for (Operation operation : history.operations()) {
       validate(history, operation);
@@ -188,10 +195,14 @@ public final class LinearizabilityChecker {
     }
     List<HistoryPartition<?>> partitions = new ArrayList<>();
     ModelSemantics.PartitionFactory factory = model.partitions().apply(history);
-    byKey.forEach((key, operations) -> {
-      HistoryPartition<?> partition = factory.create(key, operations);
-      partitions.addAll(isAlternative ? partition.forOverlappingProcesses(() -> factory.create(key, operations)) : List.of(partition));
-    });
+    byKey.forEach(
+        (key, operations) -> {
+          HistoryPartition<?> partition = factory.create(key, operations);
+          partitions.addAll(
+              isAlternative
+                  ? partition.forOverlappingProcesses(() -> factory.create(key, operations))
+                  : List.of(partition));
+        });
     partitions.sort(Comparator.comparingInt(HistoryPartition::length));
     return partitions;
   }

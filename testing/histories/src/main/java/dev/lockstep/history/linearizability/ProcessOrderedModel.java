@@ -14,8 +14,8 @@ import java.util.Set;
  * A model that executes the answered operations of each process only in their order.
  *
  * <p>In the histories that are checked because of equal times, the operations of one process may
- * overlap. Without this restriction, the search would be exponential in the number of operations per
- * tick of the clock, and not just in the number of clients.
+ * overlap. Without this restriction, the search would be exponential in the number of operations
+ * per tick of the clock, and not just in the number of clients.
  */
 final class ProcessOrderedModel<S> implements ObjectModel<ProcessOrderedModel.State<S>> {
 
@@ -59,6 +59,8 @@ final class ProcessOrderedModel<S> implements ObjectModel<ProcessOrderedModel.St
     if (successor != null) {
       ready.add(successor);
     }
-    return object.steps(state.object(), operation).stream().map(next -> new State<>(next, Set.copyOf(ready))).toList();
+    return object.steps(state.object(), operation).stream()
+        .map(next -> new State<>(next, Set.copyOf(ready)))
+        .toList();
   }
 }

@@ -44,7 +44,8 @@ final class EventualCounterRule implements WorkloadRule {
       boolean isFinal =
           markedFinal.isEmpty()
               ? read.equals(reads.getLast())
-              : markedFinal.contains(read.invoked()) || (read.invokedLine() > 0 && markedFinal.contains(-read.invokedLine()));
+              : markedFinal.contains(read.invoked())
+                  || (read.invokedLine() > 0 && markedFinal.contains(-read.invokedLine()));
       boolean mayBeFinal = markedFinal.isEmpty() && read.equals(lastOfProcess.get(read.process()));
       hasFinalRead |= isFinal;
       if (!checkRange(read, adds, findings)) {

@@ -77,8 +77,15 @@ final class ClusterPage {
     overview.put("program", String.join(" ", run.manifest().command()));
     result.figures().forEach(overview.putArray("figures")::add);
     if (run.problems().isEmpty()) {
-      // The page shows the warnings of a complete run above the checks, and not among their details.
-      result.checks().forEach((name, check) -> check.details().forEach(overview.withObjectProperty(name).putArray("details")::add));
+      // The page shows the warnings of a complete run above the checks, and not among their
+      // details.
+      result
+          .checks()
+          .forEach(
+              (name, check) ->
+                  check
+                      .details()
+                      .forEach(overview.withObjectProperty(name).putArray("details")::add));
     }
     ObjectNode stderr = overview.putObject("stderr");
     for (String node : run.manifest().nodeNames()) {
@@ -132,12 +139,16 @@ final class ClusterPage {
     // Explanations link to both messages of an offending call, and to final reads that disagree.
     boolean hasExplanation = result.assessment().outcome() != Outcome.HOLDS;
     run.calls().stream()
-        .filter(call -> (hasExplanation && call.isFinal()) || offending.get(call.reply().orElse(call.request()).line()))
+        .filter(
+            call ->
+                (hasExplanation && call.isFinal())
+                    || offending.get(call.reply().orElse(call.request()).line()))
         .limit(MESSAGE_WINDOW)
-        .forEach(call -> {
-          shown.set(call.request().line());
-          call.reply().ifPresent(reply -> shown.set(reply.line()));
-        });
+        .forEach(
+            call -> {
+              shown.set(call.request().line());
+              call.reply().ifPresent(reply -> shown.set(reply.line()));
+            });
     ObjectNode traffic = MessageJson.MAPPER.createObjectNode();
     ArrayNode sent = traffic.putArray("sent");
     run.folder()

@@ -48,7 +48,10 @@ final class AnomalyLines {
     lines.add("    So " + transactions.getFirst().name() + " comes before itself.");
     if (anomaly.sentences().size() > cycle.size()) {
       lines.add("    No other order of these writes is possible:");
-      addBullets(anomaly.sentences().subList(cycle.size(), anomaly.sentences().size()), /* hasItems= */ true, lines);
+      addBullets(
+          anomaly.sentences().subList(cycle.size(), anomaly.sentences().size()),
+          /* hasItems= */ true,
+          lines);
     }
     return lines;
   }

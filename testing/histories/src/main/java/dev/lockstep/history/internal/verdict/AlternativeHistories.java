@@ -35,10 +35,13 @@ final class AlternativeHistories {
   private AlternativeHistories() {}
 
   /**
-   * Returns the history in which operations are pending if they succeeded after {@code line}, or on it at {@code position} or later.
+   * Returns the history in which operations are pending if they succeeded after {@code line}, or on
+   * it at {@code position} or later.
    */
   static History answeredBefore(int line, int position, History history) {
-    Predicate<Operation> isLate = one -> one.returnedLine() > line || (one.returnedLine() == line && one.returned() >= position);
+    Predicate<Operation> isLate =
+        one ->
+            one.returnedLine() > line || (one.returnedLine() == line && one.returned() >= position);
     List<Operation> operations =
         history.operations().stream()
             .map(one -> one.isOk() && isLate.test(one) ? asPending(one) : one)
@@ -144,7 +147,11 @@ final class AlternativeHistories {
       History history, List<Operation> operations, IntUnaryOperator moved, boolean isCutOff) {
     List<String> notes = new ArrayList<>();
     LogNote.find(Kind.FINAL_READS, history.warnings())
-        .map(note -> Arrays.stream(note.numbers()).map(at -> at < 0 ? at : moved.applyAsInt(at)).toArray())
+        .map(
+            note ->
+                Arrays.stream(note.numbers())
+                    .map(at -> at < 0 ? at : moved.applyAsInt(at))
+                    .toArray())
         .ifPresent(positions -> notes.add(Kind.FINAL_READS.note("", positions).serialize()));
     if (isCutOff) {
       notes.add(Kind.CUT_OFF.note("").serialize());

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The ranks of the events of a log, as a note states them. An event is found by its line if a program
- * has renumbered the positions in its copy of the history. This class is not thread-safe.
+ * The ranks of the events of a log, as a note states them. An event is found by its line if a
+ * program has renumbered the positions in its copy of the history. This class is not thread-safe.
  */
 final class EventRanks {
 

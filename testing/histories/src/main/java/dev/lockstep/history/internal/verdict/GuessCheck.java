@@ -51,7 +51,8 @@ public final class GuessCheck {
               yield check.apply(certain) == verdict;
             }
             case CUT_OFF -> {
-              // If the file is out of order, the missing events may have happened before the others.
+              // If the file is out of order, the missing events may have happened before the
+              // others.
               if (holds || LogNote.find(Kind.OTHER_ORDER, history.warnings()).isPresent()) {
                 yield false;
               }
@@ -59,7 +60,8 @@ public final class GuessCheck {
               if (lastTie.length == 0) {
                 yield true;
               }
-              // A missing invocation may have the same time as the last responses, and explain them.
+              // A missing invocation may have the same time as the last responses, and explain
+              // them.
               certain = AlternativeHistories.answeredBefore(lastTie[0], lastTie[1], certain);
               yield check.apply(certain) == verdict;
             }
@@ -67,7 +69,8 @@ public final class GuessCheck {
                 check.apply(AlternativeHistories.sorted(new EventRanks(note), certain)) == verdict;
             case EQUAL_TIMES ->
                 holds
-                    || isAnyViolated(AlternativeHistories.relaxed(new EventRanks(note), certain), check);
+                    || isAnyViolated(
+                        AlternativeHistories.relaxed(new EventRanks(note), certain), check);
             case FINAL_READS -> true;
           };
       if (!isValid) {

@@ -14,12 +14,12 @@ import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.TestHistories;
+import dev.lockstep.history.Value;
 import dev.lockstep.history.internal.LogNote;
 import dev.lockstep.history.internal.verdict.GuessCheck;
+import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
-import dev.lockstep.history.Value;
-import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
@@ -306,7 +306,11 @@ class HistoryRequestTest {
   @Test
   void final_reads_cause_no_warning_if_they_cannot_matter() throws Exception {
     for (String result : List.of("1", "[1]", "#{1}")) {
-      assertThat(readText(call(0, "add;1;1", 1, 2) + call(1, "read;nil;" + result, "3 :final? true", 4)).warnings()).isEmpty();
+      assertThat(
+              readText(
+                      call(0, "add;1;1", 1, 2) + call(1, "read;nil;" + result, "3 :final? true", 4))
+                  .warnings())
+          .isEmpty();
     }
   }
 
@@ -317,13 +321,26 @@ class HistoryRequestTest {
       StringBuilder log = new StringBuilder();
       int[] marks = random.ints(2, 1, 4).map(number -> 2 * number).sorted().toArray();
       for (int at = 0; at < 8; at += 2) {
-        String operation = random.nextInt(at + 1) == 0 ? "add;1;1" : "read;nil;" + random.nextInt(3);
-        log.append(call(random.nextInt(3), operation, at + " :final? " + (Arrays.binarySearch(marks, at) >= 0), at + 1));
+        String operation =
+            random.nextInt(at + 1) == 0 ? "add;1;1" : "read;nil;" + random.nextInt(3);
+        log.append(
+            call(
+                random.nextInt(3),
+                operation,
+                at + " :final? " + (Arrays.binarySearch(marks, at) >= 0),
+                at + 1));
       }
       History read = readText(log.toString());
-      History marked = new History(read.name(), read.operations(), 0, List.of(LogNote.Kind.FINAL_READS.note("", marks).serialize()));
+      History marked =
+          new History(
+              read.name(),
+              read.operations(),
+              0,
+              List.of(LogNote.Kind.FINAL_READS.note("", marks).serialize()));
 
-      assertThat(WorkloadChecker.pnCounter().check(read)).as("%s", log).isEqualTo(WorkloadChecker.pnCounter().check(marked));
+      assertThat(WorkloadChecker.pnCounter().check(read))
+          .as("%s", log)
+          .isEqualTo(WorkloadChecker.pnCounter().check(marked));
     }
   }
 
@@ -331,12 +348,31 @@ class HistoryRequestTest {
   @FieldSource({"SAFETY", "EVENTUAL", "TRANSACTIONS"})
   void a_filtered_and_renumbered_copy_keeps_its_verdict(Subject model) throws Exception {
     for (int begin : new int[] {5, 20, 21}) {
-      String rest = call(0, model.update(), 10, 20) + call(1, model.observation(), begin + " :final? true", 30);
+      String rest =
+          call(0, model.update(), 10, 20)
+              + call(1, model.observation(), begin + " :final? true", 30);
       History all = readText(call(2, model.observation(), 1, 40) + rest);
-      List<Operation> kept = all.operations().stream().skip(1)
-          .map(one -> new Operation(one.number() - 1, one.process(), one.function(), one.key(), one.argument(), one.result(), one.outcome(), one.invoked() - 2, one.returned() - 2, one.invokedLine(), one.returnedLine())).toList();
+      List<Operation> kept =
+          all.operations().stream()
+              .skip(1)
+              .map(
+                  one ->
+                      new Operation(
+                          one.number() - 1,
+                          one.process(),
+                          one.function(),
+                          one.key(),
+                          one.argument(),
+                          one.result(),
+                          one.outcome(),
+                          one.invoked() - 2,
+                          one.returned() - 2,
+                          one.invokedLine(),
+                          one.returnedLine()))
+              .toList();
 
-      assertThat(model.check(new History("copy", kept, 0, all.warnings())).assessment().outcome()).isEqualTo(model.outcome(rest));
+      assertThat(model.check(new History("copy", kept, 0, all.warnings())).assessment().outcome())
+          .isEqualTo(model.outcome(rest));
     }
   }
 
@@ -350,13 +386,18 @@ class HistoryRequestTest {
   }
 
   @Test
-  void a_stale_read_in_a_busy_millisecond_log_is_confirmed_long_before_the_time_limit() throws Exception {
+  void a_stale_read_in_a_busy_millisecond_log_is_confirmed_long_before_the_time_limit()
+      throws Exception {
     StringBuilder log = new StringBuilder();
     for (int i = 0; i < 600; i++) {
       log.append(call(i % 5, "write;" + i + ";" + i, i / 15, i / 15));
       log.append(call(i % 3, "read;nil;" + (i == 500 ? 0 : i), i / 15, i / 15));
     }
-    HistoryResult result = HistoryRequest.linearizability(Model.REGISTER).timeLimit(Duration.ofMinutes(1)).build().check(readText(log.toString()));
+    HistoryResult result =
+        HistoryRequest.linearizability(Model.REGISTER)
+            .timeLimit(Duration.ofMinutes(1))
+            .build()
+            .check(readText(log.toString()));
 
     assertThat(result.assessment().outcome()).isEqualTo(VIOLATED);
     assertThat(result.elapsed()).isLessThan(Duration.ofMinutes(1));
@@ -364,24 +405,31 @@ class HistoryRequestTest {
 
   @ParameterizedTest
   @CsvSource({"19, INCONCLUSIVE", "18, VIOLATED"})
-  void a_model_of_the_user_copes_with_many_operations_in_one_millisecond(int seen, Outcome expected) throws Exception {
-    ObjectModel<Value> register = new ObjectModel<>() {
-      @Override
-      public List<Value> initial() {
-        return List.of(Value.Nil.NIL);
-      }
+  void a_model_of_the_user_copes_with_many_operations_in_one_millisecond(int seen, Outcome expected)
+      throws Exception {
+    ObjectModel<Value> register =
+        new ObjectModel<>() {
+          @Override
+          public List<Value> initial() {
+            return List.of(Value.Nil.NIL);
+          }
 
-      @Override
-      public List<Value> step(Value state, Operation one) {
-        return one.function().equals("write") || one.result().equals(state) ? List.of(one.result()) : List.of();
-      }
-    };
+          @Override
+          public List<Value> step(Value state, Operation one) {
+            return one.function().equals("write") || one.result().equals(state)
+                ? List.of(one.result())
+                : List.of();
+          }
+        };
     StringBuilder log = new StringBuilder();
     for (int i = 0; i < 30; i++) {
       log.append(call(i / 10, "write;" + i + ";" + i, 1, 1));
     }
     History history = readText(log + call(0, "read;nil;" + seen, 2, 2));
-    HistoryRequest request = HistoryRequest.linearizability(register).budget(new Budget(20_000, Budget.DEFAULT.time())).build();
+    HistoryRequest request =
+        HistoryRequest.linearizability(register)
+            .budget(new Budget(20_000, Budget.DEFAULT.time()))
+            .build();
 
     assertThat(request.check(history).assessment().outcome()).isEqualTo(expected);
   }
@@ -394,7 +442,9 @@ class HistoryRequestTest {
     }
     HistoryRequest request = HistoryRequest.linearizability(Model.MUTEX).build();
 
-    assertThat(request.check(readText(log + call(0, "release;nil;nil", 2, 2))).assessment().outcome()).isEqualTo(VIOLATED);
+    assertThat(
+            request.check(readText(log + call(0, "release;nil;nil", 2, 2))).assessment().outcome())
+        .isEqualTo(VIOLATED);
   }
 
   @Test
