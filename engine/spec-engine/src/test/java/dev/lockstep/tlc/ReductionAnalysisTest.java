@@ -59,6 +59,8 @@ class ReductionAnalysisTest extends SmallModelTestBase {
         "x' \\in {x, 1} /\\ h' \\in {h, h + 1}; [][x' >= x]_vars; PROPERTY Extra",
         "I!Step /\\ Use(LAMBDA v : x < 2, h) /\\ Down(2, x) < 2; TLCGet(\"level\") < 9; CONSTRAINT"
             + " Extra",
+        "\\E n \\in {x} : LET J == INSTANCE Inner WITH a <- x, b <- n IN J!Low /\\ I!Step; x < 2;"
+            + " INVARIANT Extra",
         "LET unused == h > 0 IN UNCHANGED vars /\\ UNCHANGED h; x < 2; INVARIANT Extra"
       })
   void a_history_that_feeds_only_itself_is_sound(String next, String extra, String config)

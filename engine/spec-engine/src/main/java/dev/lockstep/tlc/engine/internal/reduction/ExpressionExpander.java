@@ -92,6 +92,7 @@ final class ExpressionExpander {
 
   private final FastTool tool;
   private final Scope root = new Scope(null, /* isModule= */ true);
+  private final Set<OpDefNode> topLevel = new HashSet<>();
   private final Map<Call, Expression> calls = new HashMap<>();
   private List<Closure> recursions = List.of();
   private Location location = Location.nullLoc;
@@ -99,6 +100,9 @@ final class ExpressionExpander {
 
   ExpressionExpander(FastTool tool) {
     this.tool = tool;
+    for (ModuleNode module : tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
+      Collections.addAll(topLevel, module.getOpDefs());
+    }
   }
 
   Expression formula(SemanticNode node, Context context) {
@@ -173,10 +177,7 @@ final class ExpressionExpander {
   private static Scope inside(LetInNode let, Scope scope) {
     Scope inner = scope.inner();
     Collections.addAll(inner.definitions, let.getLets());
-    // Only the context has the definitions of a local instance.
-    for (Object definition : Collections.list(let.context.getOpDefs().elements())) {
-      inner.definitions.add((SymbolNode) definition);
-    }
+
     return inner;
   }
 
@@ -304,12 +305,20 @@ final class ExpressionExpander {
     }
     return switch (tool.lookup(operator, Context.Empty, false)) {
       case OpDefNode definition when definition.getBody() != null ->
-          call(definition, arguments, scope.of(definition));
+          call(definition, arguments, definingScope(definition, scope));
       case OpValue inJava -> javaOperator(operator, operands(arguments));
       case LazyValue lazy -> expand(lazy.expr, scope);
       case Value value -> constant(value, operator);
       case null, default -> unsupported();
     };
+  }
+
+  private Scope definingScope(OpDefNode definition, Scope use) {
+    // A LET does not list the definitions of its instances, which may use any name that is in
+    // scope.
+    boolean isOfLocalInstance =
+        !definition.getSource().equals(definition) && !topLevel.contains(definition);
+    return isOfLocalInstance ? use : use.of(definition);
   }
 
   private Expression call(OpDefNode definition, List<Object> arguments, Scope scope) {
