@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
+
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -60,25 +60,14 @@ final class SplitLog extends DerivedSource {
     for (List<TraceEvent> ofNode : nodes.values()) {
       logs.add(new SplitLog(whole, sortByOwnCounter(ofNode), logs.isEmpty(), unread));
     }
-    if (unread.isPresent() && (logs.isEmpty() || mayHaveOtherNode(whole, nodes.keySet()))) {
-      // The unread events of that node may have happened before all others.
+    if (unread.isPresent()) {
+// An unread event may be the first of a further node, and so may precede all others.
       logs.add(new SplitLog(whole, List.of(), logs.isEmpty(), unread));
     }
     return logs.isEmpty() ? List.of(whole) : logs;
   }
 
-  /** Returns whether the rest of the run may have an event of a node that is not {@code known}. */
-  private static boolean mayHaveOtherNode(TraceSource whole, Set<String> known) {
-    try {
-      Optional<TraceEvent> event = whole.nextEvent();
-      while (event.isPresent() && known.contains(event.get().node().orElse(""))) {
-        event = whole.nextEvent();
-      }
-      return event.isPresent();
-    } catch (TraceException e) {
-      return true;
-    }
-  }
+  
 
   /**
    * Sorts the events of a node by the node's own counter in their vector clocks, because a log

@@ -1,5 +1,6 @@
 package dev.lockstep.recorder;
 
+import java.io.PrintStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,7 +57,7 @@ final class LineWriter {
       int written = 0;
       if (buffer.size() == 0 || buffer.size() + line.length > bufferBytes) {
         // A file ends inside a line while events are buffered, so that a crash leaves evidence.
-        written = file == null ? 0 : LineEncoder.EVENT_START.length;
+        written = file == null ? 0 : LineEncoder.LINE_START.length;
         buffer.write(line, 0, written);
         drain();
       }
@@ -80,6 +81,9 @@ final class LineWriter {
       } else if (file == null) {
         output.write(mark);
         output.flush();
+if (hasSwallowedError()) {
+// The stream never clears its error, so it is unknown whether the mark has arrived.
+return; }
       } else if (!isClosed || closedVersion.equals(version(file))) {
         // A file that has changed since it was closed belongs to another log.
         EarlierLog.markGap(file, mark);
@@ -142,6 +146,7 @@ final class LineWriter {
     try {
       output.write(bytes);
       output.flush();
+if (hasSwallowedError()) { throw new IOException("the PrintStream reports an error"); }
     } catch (IOException | RuntimeException e) {
       IOException failure = e instanceof IOException io ? io : new IOException(e.toString(), e);
       broken = failure;
@@ -150,7 +155,10 @@ final class LineWriter {
     }
   }
 
-  private void markFailedWrite() {
+  /** Returns whether the stream is one that hides its failures, like {@code System.out}, and has failed. */
+private boolean hasSwallowedError() { return output instanceof PrintStream printer && printer.checkError(); }
+
+void markFailedWrite() {
     markGap("a write failed");
   }
 }

@@ -207,6 +207,7 @@ class FilesTest {
       Files.write(file, Files.readAllBytes(live));
       record(log().continueRun(), file, "C");
       assertThat(actions()).containsExactly("header", "A", "gap", "C");
+assertThat(Files.readString(file)).as("a watched file only grows").startsWith(Files.readString(live));
     }
   }
 
@@ -220,4 +221,13 @@ class FilesTest {
 
     assertThat(actions()).containsExactly("header", "header", "A");
   }
+
+@Test void an_event_that_lacks_only_its_line_end_is_kept() throws IOException {
+record(log(), file, "A");
+Files.writeString(file, Files.readString(file).strip());
+
+record(log().continueRun(), file, "B");
+
+assertThat(actions()).containsExactly("header", "A", "B");
+}
 }

@@ -4,6 +4,7 @@ import dev.lockstep.testbed.Judge.Finding;
 import dev.lockstep.testbed.RunConductor.Recording;
 import dev.lockstep.testbed.internal.Schedule.Step;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.common.internal.result.Diagnostic;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,10 @@ record CheckedRun(
         : Verdict.INCONCLUSIVE;
   }
 
-  /** Returns whether the run was not completed, or its messages do not fit the spec. */
+  /** Returns the warnings of both checks. */
+List<Diagnostic> warnings() { return Stream.concat(messages.stream(), history.stream()).flatMap(finding -> finding.warnings().stream()).toList(); }
+
+/** Returns whether the run was not completed, or its messages do not fit the spec. */
   boolean isBroken() {
     return recording.isBroken() || messages.filter(Finding::isUncheckable).isPresent();
   }

@@ -17,6 +17,8 @@ import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Assessment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,17 +36,16 @@ final class Judge implements AutoCloseable {
    * @param line the line of the log at which the check found a violation, or 0
    * @param isUncheckable whether the spec or the glue has prevented the check
    */
-  record Finding(Verdict verdict, String text, long line, boolean isUncheckable) {
+  record Finding(Verdict verdict, String text, long line, List<Diagnostic> warnings, boolean isUncheckable) {
 
-    Finding(Verdict verdict, String text, long line) {
-      this(verdict, text, line, /* isUncheckable= */ false);
+    Finding(Assessment assessment, String text, long line) { this(Verdicts.of(assessment.outcome()), text, line, assessment.warnings(), /* isUncheckable= */ false);
     }
 
     static Finding uncheckable(Exception cause) {
       return new Finding(
           Verdict.INCONCLUSIVE,
           "they cannot be checked: " + cause.getMessage(),
-          0,
+          0, List.of(),
           /* isUncheckable= */ true);
     }
 
@@ -53,12 +54,11 @@ final class Judge implements AutoCloseable {
       return new Finding(
           verdict,
           details.stream().map(detail -> "\n  " + detail).collect(Collectors.joining("", text, "")),
-          line,
-          isUncheckable);
+          line, warnings, isUncheckable);
     }
 
     static Finding inconclusive(String text) {
-      return new Finding(Verdict.INCONCLUSIVE, text, 0);
+      return new Finding(Verdict.INCONCLUSIVE, text, 0, List.of(), /* isUncheckable= */ false);
     }
   }
 
@@ -132,7 +132,7 @@ final class Judge implements AutoCloseable {
           LogValidation.run(
               ValidationRequest.of(specs.get())
                   .logs(List.of(folder.resolve(Run.MESSAGES)))
-                  .mapping(mapping)
+                  .mapping(mapping).strict(settings.isStrict)
                   .build());
       if (result.assessment().outcome() == Outcome.VIOLATED) {
         return Optional.of(withReport(result, folder.resolve("messages.html")));
@@ -164,12 +164,12 @@ final class Judge implements AutoCloseable {
     Validation validation = run.validation();
     long line = validation.stopped().map(stop -> stop.event().line()).orElse(0);
     String summary =
-        switch (validation.verdict()) {
+        switch (run.found().validation().verdict()) {
           case HOLDS -> "the spec allows all " + validation.matched() + " events";
           case VIOLATED -> "line " + line + " of " + Run.MESSAGES;
           case INCONCLUSIVE -> "only " + validation.matched() + " events could be checked";
         };
-    return new Finding(validation.verdict(), summary, line).with(run.explanation());
+    return new Finding(run.assessment(), summary, line).with(run.explanation());
   }
 
   /** Checks the history in a folder. For a violation, it also writes a picture. */
@@ -185,7 +185,7 @@ final class Judge implements AutoCloseable {
               .get()
               .request()
               .keys(Keys.FIELD)
-              .threads(CHECKER_THREADS)
+              .threads(CHECKER_THREADS).strict(settings.isStrict)
               .build()
               .check(folder.resolve(Run.HISTORY));
     } catch (InterruptedException e) {
@@ -209,8 +209,7 @@ final class Judge implements AutoCloseable {
         result.text().lines().skip(1).map(line -> "\n" + line).collect(Collectors.joining());
     return Optional.of(
         new Finding(
-            verdict,
-            summary + details,
+            result.assessment(), summary + details,
             result.failure().map(failure -> failure.stuck().returnedLine()).orElse(0)));
   }
 

@@ -20,11 +20,11 @@ public final class GapMark {
   }
 
   /**
-   * Returns only the mark if {@code line} is an event that a failed write has left unfinished,
+   * Returns only the mark if {@code line} is what failed writes have left of an event or a mark,
    * followed by a mark. Any other line is returned as it is.
    */
   public static String withoutTornEvent(String line) {
-    int start = line.startsWith("{") ? line.indexOf(START, 1) : -1;
+    int start = line.startsWith("{") ? line.lastIndexOf(START) : -1;
     return start > 0 && WHOLE.matcher(line).region(start, line.length()).matches()
         ? line.substring(start)
         : line;
