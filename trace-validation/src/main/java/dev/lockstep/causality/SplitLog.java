@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -61,13 +60,11 @@ final class SplitLog extends DerivedSource {
       logs.add(new SplitLog(whole, sortByOwnCounter(ofNode), logs.isEmpty(), unread));
     }
     if (unread.isPresent()) {
-// An unread event may be the first of a further node, and so may precede all others.
+      // An unread event may be the first of a further node, and so may precede all others.
       logs.add(new SplitLog(whole, List.of(), logs.isEmpty(), unread));
     }
     return logs.isEmpty() ? List.of(whole) : logs;
   }
-
-  
 
   /**
    * Sorts the events of a node by the node's own counter in their vector clocks, because a log

@@ -22,7 +22,8 @@ import java.util.SequencedMap;
 
 /**
  * Validates logs run by run. Each run is checked against the spec, instantiated with the constants
- * in the run's header. The hidden actions of the mapping apply unless the options name others. This class is thread-safe.
+ * in the run's header. The hidden actions of the mapping apply unless the options name others. This
+ * class is thread-safe.
  */
 public final class LogValidator {
 
@@ -75,8 +76,9 @@ public final class LogValidator {
       SearchOptions options,
       Optional<Coverage> coverage,
       boolean reportsSpecErrors) {
-    SearchOptions search = options.hidden().actions().isEmpty() ? options.withHidden(mapping.hidden()) : options;
-this.validator = new RunValidator(specs, mapping, search, coverage, reportsSpecErrors);
+    SearchOptions search =
+        options.hidden().actions().isEmpty() ? options.withHidden(mapping.hidden()) : options;
+    this.validator = new RunValidator(specs, mapping, search, coverage, reportsSpecErrors);
     this.coverage = coverage;
     this.specs = specs;
     this.mapping = mapping;

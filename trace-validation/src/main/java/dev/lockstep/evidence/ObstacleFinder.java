@@ -218,7 +218,9 @@ final class ObstacleFinder {
    */
   private Found valuesDiffer(TraceEvent event, Reason.ValuesDiffer reason, SpecState start)
       throws SpecException {
-    if (reason.differences().stream().anyMatch(Difference::isBefore)) {
+    if (event.claims().stream()
+        .filter(claim -> claim.kind() == Claim.Kind.BEFORE)
+        .anyMatch(claim -> reason.differences().stream().anyMatch(each -> each.isAbout(claim)))) {
       List<Read> old = new ArrayList<>();
       reason.differences().forEach(difference -> old.addAll(places(event, difference, start)));
       boolean here = observations.differencesBefore(event, start).equals(reason.differences());

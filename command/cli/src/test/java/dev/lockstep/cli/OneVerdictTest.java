@@ -62,6 +62,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -176,6 +177,37 @@ final class OneVerdictTest {
           .asString()
           .contains("not checked", formula.split(" ", -1)[1]);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n1, INCONCLUSIVE", "n9, VIOLATED"})
+  void a_strict_test_bed_agrees_on_a_warning_and_on_an_unknown_name(String claims, Verdict expected)
+      throws Exception {
+    String spec = specOption(write("Owners", OWNERS, "SPECIFICATION Spec"));
+    TestBedResult bed =
+        testBed(claims).messages(folder.resolve("Owners.tla")).schedule("claim").strict().run();
+    String log = bed.folder().resolve("messages.ndjson").toString();
+
+    assertThat(bed.verdict()).isEqualTo(expected);
+    assertThat(CommandRun.of("validate", "--strict", spec, log).exitCode())
+        .isEqualTo(expected.exitCode());
+  }
+
+  @Test
+  void the_test_bed_reports_the_warning_of_an_earlier_run() throws Exception {
+    write("Owners", OWNERS, "SPECIFICATION Spec PROPERTY Owned");
+    Path first = folder.resolve("owners/run-1/report.txt");
+
+    TestBedResult result =
+        TestBed.of("owners", () -> new Claims(Files.exists(first) ? "n9" : "n1"))
+            .messages(folder.resolve("Owners.tla"))
+            .schedule("claim")
+            .time(Duration.ofMinutes(2))
+            .shrinkTime(Duration.ZERO)
+            .output(folder)
+            .run();
+
+    assertThat(result.toString()).containsPattern("in another run, not checked.*Owned");
   }
 
   @ParameterizedTest

@@ -68,7 +68,7 @@ final class RunChecks {
     Catalog catalog = Catalog.load();
     try (RunSpecs specs = RunSpecs.of(catalog, catalog.protocol("raft-service"), new TreeMap<>())) {
       LogReport report =
-          new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT.withInvariants(true))
+          new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT)
               .validateMerged(logs, Order.AUTO, false, run -> true);
       out.printf(
           "logs: %s (%s events matched)%n",

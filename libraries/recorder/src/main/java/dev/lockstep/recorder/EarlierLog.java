@@ -2,12 +2,12 @@ package dev.lockstep.recorder;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.nio.channels.Channels;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,9 +55,13 @@ final class EarlierLog {
       }
       long end = endOfLastLine(channel);
       boolean isHeader = Arrays.equals(read(channel, end, wanted.length), wanted);
-      if (end == channel.size() || isHeader) { channel.truncate(end);
-} else if (isWholeObject(channel, end)) { replaceTail(channel, channel.size(), new byte[] {'\n'});
-} else { replaceTail(channel, end, LineEncoder.gap("the process ended before it was written")); }
+      if (end == channel.size() || isHeader) {
+        channel.truncate(end);
+      } else if (isWholeObject(channel, end)) {
+        replaceTail(channel, channel.size(), new byte[] {'\n'});
+      } else {
+        replaceTail(channel, end, LineEncoder.gap("the process ended before it was written"));
+      }
       return new EarlierLog(file, end == 0);
     } catch (NoSuchFileException e) {
       return new EarlierLog(file, true);
@@ -89,14 +93,19 @@ final class EarlierLog {
     }
   }
 
-  /** Returns whether the text from {@code from} on lacks only its line end, so that nothing is lost. */
-private static boolean isWholeObject(SeekableByteChannel channel, long from) throws IOException {
-byte[] tail = Channels.newInputStream(channel.position(from)).readAllBytes();
-try (JsonParser json = FACTORY.createParser(new String(tail, StandardCharsets.UTF_8))) {
-return json.nextToken() == JsonToken.START_OBJECT && json.skipChildren().nextToken() == null;
-} catch (JsonProcessingException e) { return false; } }
+  /**
+   * Returns whether the text from {@code from} on lacks only its line end, so that nothing is lost.
+   */
+  private static boolean isWholeObject(SeekableByteChannel channel, long from) throws IOException {
+    byte[] tail = Channels.newInputStream(channel.position(from)).readAllBytes();
+    try (JsonParser json = FACTORY.createParser(new String(tail, StandardCharsets.UTF_8))) {
+      return json.nextToken() == JsonToken.START_OBJECT && json.skipChildren().nextToken() == null;
+    } catch (JsonProcessingException e) {
+      return false;
+    }
+  }
 
-private static void replaceTail(SeekableByteChannel channel, long from, byte[] line)
+  private static void replaceTail(SeekableByteChannel channel, long from, byte[] line)
       throws IOException {
     ByteBuffer bytes = ByteBuffer.wrap(line);
     channel.position(from);

@@ -17,8 +17,11 @@ final class LineEncoder {
   /** The prefix of every header line. No event begins with it. */
   static final String HEADER_START = "{\"lockstep-trace\"";
 
-  /** The common prefix of events and marks. A mark can replace it without changing bytes that a reader has seen. */
-static final byte[] LINE_START = "{\"".getBytes(StandardCharsets.UTF_8);
+  /**
+   * The common prefix of events and marks. A mark can replace it without changing bytes that a
+   * reader has seen.
+   */
+  static final byte[] LINE_START = "{\"".getBytes(StandardCharsets.UTF_8);
 
   private static final int MAX_CAUSE_LENGTH = 300;
   private static final JsonFactory FACTORY = new JsonFactory();

@@ -1,9 +1,9 @@
 package dev.lockstep.recorder;
 
-import java.io.PrintStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,9 +81,10 @@ final class LineWriter {
       } else if (file == null) {
         output.write(mark);
         output.flush();
-if (hasSwallowedError()) {
-// The stream never clears its error, so it is unknown whether the mark has arrived.
-return; }
+        if (hasSwallowedError()) {
+          // The stream never clears its error, so it is unknown whether the mark has arrived.
+          return;
+        }
       } else if (!isClosed || closedVersion.equals(version(file))) {
         // A file that has changed since it was closed belongs to another log.
         EarlierLog.markGap(file, mark);
@@ -146,7 +147,9 @@ return; }
     try {
       output.write(bytes);
       output.flush();
-if (hasSwallowedError()) { throw new IOException("the PrintStream reports an error"); }
+      if (hasSwallowedError()) {
+        throw new IOException("the PrintStream reports an error");
+      }
     } catch (IOException | RuntimeException e) {
       IOException failure = e instanceof IOException io ? io : new IOException(e.toString(), e);
       broken = failure;
@@ -155,10 +158,15 @@ if (hasSwallowedError()) { throw new IOException("the PrintStream reports an err
     }
   }
 
-  /** Returns whether the stream is one that hides its failures, like {@code System.out}, and has failed. */
-private boolean hasSwallowedError() { return output instanceof PrintStream printer && printer.checkError(); }
+  /**
+   * Returns whether the stream is one that hides its failures, like {@code System.out}, and has
+   * failed.
+   */
+  private boolean hasSwallowedError() {
+    return output instanceof PrintStream printer && printer.checkError();
+  }
 
-void markFailedWrite() {
+  void markFailedWrite() {
     markGap("a write failed");
   }
 }

@@ -107,7 +107,7 @@ public final class NodeRecorder {
 
   private @Nullable Exception write(Event event) {
     if (log.hasEnded()) {
-log.retryMark();
+      log.retryMark();
       // The node still passes on the stamps that it has received, which the other nodes' logs need.
       return null;
     }

@@ -165,9 +165,13 @@ public final class TraceLog implements Closeable, Flushable {
   }
 
   /** Marks the loss that has ended the log, if the destination has so far refused the mark. */
-void retryMark() { if (output != null) { output.markFailedWrite(); } }
+  void retryMark() {
+    if (output != null) {
+      output.markFailedWrite();
+    }
+  }
 
-/** Marks that an event was lost because of {@code problem}. */
+  /** Marks that an event was lost because of {@code problem}. */
   void markGap(Throwable problem) {
     if (output != null) {
       output.markGap(Objects.toString(problem.getMessage(), problem.toString()));

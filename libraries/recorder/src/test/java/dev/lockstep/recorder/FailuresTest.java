@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.PrintStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ class FailuresTest {
     private int room;
     private int writes;
     private boolean closed;
-private boolean isOffline;
+    private boolean isOffline;
 
     Disk(int room) {
       this.room = room;
@@ -38,7 +38,9 @@ private boolean isOffline;
     @Override
     public void write(byte[] buffer, int from, int count) throws IOException {
       writes++;
-if (isOffline) { throw new IOException("offline"); }
+      if (isOffline) {
+        throw new IOException("offline");
+      }
       if (room-- == 0) {
         bytes.write(buffer, from, 3);
         throw new IOException("no space left on device");
@@ -207,24 +209,27 @@ if (isOffline) { throw new IOException("offline"); }
     assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(log::close);
   }
 
-@Test void a_failure_that_a_print_stream_hides_is_reported_and_marked() throws IOException {
-Disk disk = new Disk(1);
-TraceLog log = TraceLog.of("S").to(new PrintStream(disk, false, StandardCharsets.UTF_8));
+  @Test
+  void a_failure_that_a_print_stream_hides_is_reported_and_marked() throws IOException {
+    Disk disk = new Disk(1);
+    TraceLog log = TraceLog.of("S").to(new PrintStream(disk, false, StandardCharsets.UTF_8));
 
-assertThatExceptionOfType(UncheckedIOException.class).isThrownBy(() -> log.node("n").event("A").record());
+    assertThatExceptionOfType(UncheckedIOException.class)
+        .isThrownBy(() -> log.node("n").event("A").record());
 
-assertThat(disk.bytes.toString(StandardCharsets.UTF_8)).contains("lockstep-gap");
-}
+    assertThat(disk.bytes.toString(StandardCharsets.UTF_8)).contains("lockstep-gap");
+  }
 
-@Test void a_stream_that_recovers_gets_the_mark_although_the_log_is_never_closed() throws IOException {
-Disk disk = new Disk(1_000);
-TraceLog log = TraceLog.of("S").onError(problem -> {}).to(disk);
-disk.isOffline = true;
-log.node("n").event("A").record();
-disk.isOffline = false;
+  @Test
+  void a_stream_that_recovers_gets_the_mark_although_the_log_is_never_closed() throws IOException {
+    Disk disk = new Disk(1_000);
+    TraceLog log = TraceLog.of("S").onError(problem -> {}).to(disk);
+    disk.isOffline = true;
+    log.node("n").event("A").record();
+    disk.isOffline = false;
 
-log.node("n").event("B").record();
+    log.node("n").event("B").record();
 
-assertThat(ValidatedLogLines.of(disk.bytes).getLast().has("lockstep-gap")).isTrue();
-}
+    assertThat(ValidatedLogLines.of(disk.bytes).getLast().has("lockstep-gap")).isTrue();
+  }
 }

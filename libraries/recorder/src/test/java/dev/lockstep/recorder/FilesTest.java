@@ -207,7 +207,9 @@ class FilesTest {
       Files.write(file, Files.readAllBytes(live));
       record(log().continueRun(), file, "C");
       assertThat(actions()).containsExactly("header", "A", "gap", "C");
-assertThat(Files.readString(file)).as("a watched file only grows").startsWith(Files.readString(live));
+      assertThat(Files.readString(file))
+          .as("a watched file only grows")
+          .startsWith(Files.readString(live));
     }
   }
 
@@ -222,12 +224,13 @@ assertThat(Files.readString(file)).as("a watched file only grows").startsWith(Fi
     assertThat(actions()).containsExactly("header", "header", "A");
   }
 
-@Test void an_event_that_lacks_only_its_line_end_is_kept() throws IOException {
-record(log(), file, "A");
-Files.writeString(file, Files.readString(file).strip());
+  @Test
+  void an_event_that_lacks_only_its_line_end_is_kept() throws IOException {
+    record(log(), file, "A");
+    Files.writeString(file, Files.readString(file).strip());
 
-record(log().continueRun(), file, "B");
+    record(log().continueRun(), file, "B");
 
-assertThat(actions()).containsExactly("header", "A", "B");
-}
+    assertThat(actions()).containsExactly("header", "A", "B");
+  }
 }

@@ -1,19 +1,19 @@
 package dev.lockstep.testbed;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.testbed.RunConductor.Recording;
 import dev.lockstep.testbed.internal.Schedule;
 import dev.lockstep.testbed.internal.Schedule.Step;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.common.internal.result.Diagnostic;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,11 +54,11 @@ final class Campaign<S> {
   private final Judge judge;
   private final Set<String> enabledPatterns = new TreeSet<>();
   private final Set<String> playedSteps = new TreeSet<>();
-  
-/** The first warning of each kind, because the report of a run that holds is deleted. */
-private final Map<Diagnostic.Code, String> warnings = new LinkedHashMap<>();
 
-private final long startNanos = System.nanoTime();
+  /** The first warning of each kind, because the report of a run that holds is deleted. */
+  private final Map<Diagnostic.Code, String> warnings = new LinkedHashMap<>();
+
+  private final long startNanos = System.nanoTime();
 
   Campaign(Settings settings, Supplier<? extends Library<S>> libraries, Plan plan, Judge judge) {
     this.settings = settings;
@@ -122,7 +122,7 @@ private final long startNanos = System.nanoTime();
             judge.messages(folder, recording.hasRecorded()),
             judge.history(folder));
     Files.writeString(folder.resolve("report.txt"), run.text());
-run.warnings().forEach(warning -> warnings.putIfAbsent(warning.code(), warning.text()));
+    run.warnings().forEach(warning -> warnings.putIfAbsent(warning.code(), warning.text()));
     return run;
   }
 
@@ -142,8 +142,8 @@ run.warnings().forEach(warning -> warnings.putIfAbsent(warning.code(), warning.t
             seeds,
             elapsed().toMillis() / 1000.0);
     StringBuilder text = new StringBuilder(run.text());
-run.warnings().forEach(shown -> warnings.remove(shown.code()));
-warnings.values().forEach(warning -> text.append("warning: in another run, " + warning + "\n"));
+    run.warnings().forEach(shown -> warnings.remove(shown.code()));
+    warnings.values().forEach(warning -> text.append("warning: in another run, " + warning + "\n"));
     text.append("faults: ").append(lines(run.stepsUpToViolation())).append('\n');
     if (run.verdict() != Verdict.VIOLATED && !enabledPatterns.isEmpty()) {
       text.append("patterns: ").append(patternCoverage()).append('\n');

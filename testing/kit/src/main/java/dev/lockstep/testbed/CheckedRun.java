@@ -1,10 +1,10 @@
 package dev.lockstep.testbed;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.testbed.Judge.Finding;
 import dev.lockstep.testbed.RunConductor.Recording;
 import dev.lockstep.testbed.internal.Schedule.Step;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.common.internal.result.Diagnostic;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,9 +30,13 @@ record CheckedRun(
   }
 
   /** Returns the warnings of both checks. */
-List<Diagnostic> warnings() { return Stream.concat(messages.stream(), history.stream()).flatMap(finding -> finding.warnings().stream()).toList(); }
+  List<Diagnostic> warnings() {
+    return Stream.concat(messages.stream(), history.stream())
+        .flatMap(finding -> finding.warnings().stream())
+        .toList();
+  }
 
-/** Returns whether the run was not completed, or its messages do not fit the spec. */
+  /** Returns whether the run was not completed, or its messages do not fit the spec. */
   boolean isBroken() {
     return recording.isBroken() || messages.filter(Finding::isUncheckable).isPresent();
   }

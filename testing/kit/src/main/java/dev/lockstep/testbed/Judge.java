@@ -1,6 +1,8 @@
 package dev.lockstep.testbed;
 
 import dev.lockstep.catalog.Catalog;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.internal.check.HistoryResult;
@@ -17,8 +19,6 @@ import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
-import dev.lockstep.common.internal.result.Diagnostic;
-import dev.lockstep.common.internal.result.Assessment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,16 +36,24 @@ final class Judge implements AutoCloseable {
    * @param line the line of the log at which the check found a violation, or 0
    * @param isUncheckable whether the spec or the glue has prevented the check
    */
-  record Finding(Verdict verdict, String text, long line, List<Diagnostic> warnings, boolean isUncheckable) {
+  record Finding(
+      Verdict verdict, String text, long line, List<Diagnostic> warnings, boolean isUncheckable) {
 
-    Finding(Assessment assessment, String text, long line) { this(Verdicts.of(assessment.outcome()), text, line, assessment.warnings(), /* isUncheckable= */ false);
+    Finding(Assessment assessment, String text, long line) {
+      this(
+          Verdicts.of(assessment.outcome()),
+          text,
+          line,
+          assessment.warnings(),
+          /* isUncheckable= */ false);
     }
 
     static Finding uncheckable(Exception cause) {
       return new Finding(
           Verdict.INCONCLUSIVE,
           "they cannot be checked: " + cause.getMessage(),
-          0, List.of(),
+          0,
+          List.of(),
           /* isUncheckable= */ true);
     }
 
@@ -54,7 +62,9 @@ final class Judge implements AutoCloseable {
       return new Finding(
           verdict,
           details.stream().map(detail -> "\n  " + detail).collect(Collectors.joining("", text, "")),
-          line, warnings, isUncheckable);
+          line,
+          warnings,
+          isUncheckable);
     }
 
     static Finding inconclusive(String text) {
@@ -132,7 +142,8 @@ final class Judge implements AutoCloseable {
           LogValidation.run(
               ValidationRequest.of(specs.get())
                   .logs(List.of(folder.resolve(Run.MESSAGES)))
-                  .mapping(mapping).strict(settings.isStrict)
+                  .mapping(mapping)
+                  .strict(settings.isStrict)
                   .build());
       if (result.assessment().outcome() == Outcome.VIOLATED) {
         return Optional.of(withReport(result, folder.resolve("messages.html")));
@@ -185,7 +196,8 @@ final class Judge implements AutoCloseable {
               .get()
               .request()
               .keys(Keys.FIELD)
-              .threads(CHECKER_THREADS).strict(settings.isStrict)
+              .threads(CHECKER_THREADS)
+              .strict(settings.isStrict)
               .build()
               .check(folder.resolve(Run.HISTORY));
     } catch (InterruptedException e) {
@@ -209,7 +221,8 @@ final class Judge implements AutoCloseable {
         result.text().lines().skip(1).map(line -> "\n" + line).collect(Collectors.joining());
     return Optional.of(
         new Finding(
-            result.assessment(), summary + details,
+            result.assessment(),
+            summary + details,
             result.failure().map(failure -> failure.stuck().returnedLine()).orElse(0)));
   }
 

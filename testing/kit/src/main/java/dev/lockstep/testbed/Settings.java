@@ -32,7 +32,7 @@ final class Settings {
   Optional<HistoryCheck> history = Optional.empty();
   final Set<String> excluded = new HashSet<>();
   boolean hasOrderedLinks;
-boolean isStrict;
+  boolean isStrict;
   Duration timeout = Duration.ofSeconds(1);
   Duration hangLimit = Duration.ofSeconds(30);
   Duration maxOutage = Duration.ofSeconds(3);

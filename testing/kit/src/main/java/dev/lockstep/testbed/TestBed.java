@@ -160,10 +160,16 @@ public final class TestBed<S> {
     return this;
   }
 
-  /** Makes a run inconclusive if a check has a warning, as the option {@code --strict} of {@code lockstep validate} and {@code lockstep history} does. */
-public TestBed<S> strict() { settings.isStrict = true; return this; }
+  /**
+   * Makes a run inconclusive if a check has a warning, as the option {@code --strict} of {@code
+   * lockstep validate} and {@code lockstep history} does.
+   */
+  public TestBed<S> strict() {
+    settings.isStrict = true;
+    return this;
+  }
 
-/** Sets the timeout of {@link Client#call} and {@link Node#call}; by default one second. */
+  /** Sets the timeout of {@link Client#call} and {@link Node#call}; by default one second. */
   public TestBed<S> timeout(Duration timeout) {
     settings.timeout = positive(timeout);
     return this;
@@ -248,7 +254,8 @@ public TestBed<S> strict() { settings.isStrict = true; return this; }
 
   /**
    * Calls {@link #run}, and throws an {@link AssertionError} with the report unless it holds.
-   * Otherwise it prints the report, which has the warnings and names the patterns of faults that were never played.
+   * Otherwise it prints the report, which has the warnings and names the patterns of faults that
+   * were never played.
    */
   @SuppressWarnings("SystemOut") // A test that passes has no other way to show the report.
   public void assertHolds() throws IOException, InterruptedException {

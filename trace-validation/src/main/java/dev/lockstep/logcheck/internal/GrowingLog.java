@@ -152,8 +152,10 @@ final class GrowingLog implements Closeable {
       @Override
       public Optional<TraceEvent> nextEvent() throws TraceException {
         // An unfinished last line is read too, because it may stand for the cause of a later event.
-read++;
-return whole.nextEvent().filter(event -> read <= taken || event.clock().orElse(clock) <= clock);
+        read++;
+        return whole
+            .nextEvent()
+            .filter(event -> read <= taken || event.clock().orElse(clock) <= clock);
       }
 
       @Override

@@ -49,4 +49,33 @@ final class CauseOutputTest {
         .contains("3 direct", "4 context");
     assertThat(report).content().contains("\"role\":\"context\"");
   }
+
+  @Test
+  void the_words_in_a_key_do_not_change_the_causes(@TempDir Path folder) throws IOException {
+    Path spec =
+        Files.writeString(
+            folder.resolve("Copy.tla"),
+            """
+            ---- MODULE Copy ----
+            VARIABLES f, y
+            Init == y = 0 /\\ f = [k \\in {"a before the step"} |-> 0]
+            Set == y' = 1 /\\ f' = f
+            Copy == y' = y /\\ f' = [k \\in DOMAIN f |-> y]
+            Next == Set \\/ Copy
+            ====
+            """);
+    Files.writeString(folder.resolve("Copy.cfg"), "INIT Init NEXT Next");
+    Path log =
+        Files.writeString(
+            folder.resolve("run.ndjson"),
+            """
+            {"lockstep-trace":1,"spec":"Copy","constants":{}}
+            {"action":"Set"}
+            {"action":"Copy","state":{"f/a before the step":0}}
+            """);
+
+    CommandRun.of("validate", "--spec=" + spec, log.toString())
+        .assertViolated()
+        .containsSubsequence("depends on these events", "line 2: Set");
+  }
 }

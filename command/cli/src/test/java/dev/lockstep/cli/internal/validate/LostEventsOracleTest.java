@@ -59,7 +59,8 @@ final class LostEventsOracleTest {
       ====
       """;
   private static final List<String> ACTIONS = List.of("Up", "Up", "Down", "Jump", "Reset");
-  private static final String HEADER = "{\"lockstep-trace\":1,\"spec\":\"Dial\",\"constants\":{}}\n";
+  private static final String HEADER =
+      "{\"lockstep-trace\":1,\"spec\":\"Dial\",\"constants\":{}}\n";
   private static final String GAP = "{\"lockstep-gap\":\"lost\"}\n";
   private static final List<String> LOSSES =
       List.of(
@@ -112,7 +113,7 @@ final class LostEventsOracleTest {
   private record Run(Mode mode, boolean hidesUp, List<List<Step>> nodes, List<String> endings) {
 
     static Run random(Random random) {
-      Mode mode = Mode.values()[random.nextInt(Mode.values().length)];
+      Mode mode = List.of(Mode.values()).get(random.nextInt(Mode.values().length));
       int count = mode == Mode.SINGLE ? 1 : 2 + random.nextInt(2);
       List<List<Step>> nodes = new ArrayList<>();
       IntStream.range(0, count).forEach(node -> nodes.add(new ArrayList<>()));
@@ -142,21 +143,20 @@ final class LostEventsOracleTest {
     String text(int file) {
       return (mode == Mode.BY_NODE ? nodes : List.of(nodes.get(file)))
           .stream()
-          .flatMap(List::stream)
-          .map(Step::line)
-          .collect(Collectors.joining("", HEADER, endings.get(file)));
+              .flatMap(List::stream)
+              .map(Step::line)
+              .collect(Collectors.joining("", HEADER, endings.get(file)));
     }
 
     /** Returns the verdict if x must stay below {@code limit}, or none for bad input. */
-Optional<Verdict> verdict(int limit) {
+    Optional<Verdict> verdict(int limit) {
       boolean isWhole = endings.stream().allMatch(String::isEmpty);
       if (isWhole && nodes.stream().allMatch(List::isEmpty)) {
         return Optional.empty();
       }
       // The lost event of a shared log may be the first event of any node.
       boolean isPossible =
-          (mode == Mode.BY_NODE && !isWhole)
-              || reachesEndOrLoss(new int[nodes.size()], 0, limit);
+          (mode == Mode.BY_NODE && !isWhole) || reachesEndOrLoss(new int[nodes.size()], 0, limit);
       return Optional.of(
           !isPossible ? Verdict.VIOLATED : isWhole ? Verdict.HOLDS : Verdict.INCONCLUSIVE);
     }
@@ -176,7 +176,9 @@ Optional<Verdict> verdict(int limit) {
         next[node]++;
         for (int from = x; from < (hidesUp ? limit : x + 1); from++) {
           for (int to = 0; to < limit; to++) {
-            if (isReady(step, taken) && step.allows(from, to) && reachesEndOrLoss(next, to, limit)) {
+            if (isReady(step, taken)
+                && step.allows(from, to)
+                && reachesEndOrLoss(next, to, limit)) {
               return true;
             }
           }
@@ -235,14 +237,16 @@ Optional<Verdict> verdict(int limit) {
           files.add(Files.writeString(folder.resolve(file + ".ndjson"), run.text(file)));
         }
         Mapping mapping = run.hidesUp() ? Mapping.read(hiding) : Mapping.NONE;
-        ValidationRequest.Builder request = ValidationRequest.of(specs).logs(files).mapping(mapping);
+        ValidationRequest.Builder request =
+            ValidationRequest.of(specs).logs(files).mapping(mapping);
         if (run.mode() != Mode.SINGLE) {
           request.merge(run.mode().order).byNode(run.mode() == Mode.BY_NODE);
         }
         compare("request", run, verdict(LogValidation.run(request.build())));
         compare("LogValidator", run, released(specs, mapping, run.mode(), files).verdict());
         if (run.mode() == Mode.SINGLE || run.mode() == Mode.LAMPORT) {
-          LogWatch watch = new LogWatch(request.build(), Optional.of(Duration.ZERO), new Unattended());
+          LogWatch watch =
+              new LogWatch(request.build(), Optional.of(Duration.ZERO), new Unattended());
           Optional<Verdict> watched = verdict(watch.run("log"));
           // A watch of several logs follows one order, and may leave the others to validate.
           if (run.mode() == Mode.SINGLE || !watched.equals(Optional.of(Verdict.INCONCLUSIVE))) {
@@ -259,8 +263,11 @@ Optional<Verdict> verdict(int limit) {
 
   private void compare(String entryPoint, Run run, Optional<Verdict> found) {
     Optional<Verdict> expected = run.verdict(FORBIDDEN);
-// Merged logs may be inconclusive if only a behaviour that breaks the invariant reaches a loss.
-boolean isCautious = run.mode() != Mode.SINGLE && found.equals(Optional.of(Verdict.INCONCLUSIVE)) && found.equals(run.verdict(FORBIDDEN + 1));
+    // Merged logs may be inconclusive if only a behaviour that breaks the invariant reaches a loss.
+    boolean isCautious =
+        run.mode() != Mode.SINGLE
+            && found.equals(Optional.of(Verdict.INCONCLUSIVE))
+            && found.equals(run.verdict(FORBIDDEN + 1));
     if (!found.equals(expected) && !isCautious) {
       differences.merge(
           "%s, %s, hidden %s: %s instead of %s"
