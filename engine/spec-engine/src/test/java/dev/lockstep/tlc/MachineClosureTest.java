@@ -174,6 +174,7 @@ final class MachineClosureTest extends SmallModelTestBase {
       value = {
         "Tick(1) /\\ h' = <<x>>; VIOLATED",
         "\\E p \\in DOMAIN h : Tick(p) /\\ UNCHANGED h; VIOLATED",
+        "<<TRUE, TRUE, TRUE>>[x + 1] /\\ Tick(1) /\\ h' = h; VIOLATED",
         "x < 11000 /\\ Tick(1) /\\ h' = h; INCONCLUSIVE",
         "Tick(1) /\\ h' = h /\\ h' = <<x \\div 9>>; INCONCLUSIVE",
         "x' = 3 /\\ h' = h; INCONCLUSIVE",

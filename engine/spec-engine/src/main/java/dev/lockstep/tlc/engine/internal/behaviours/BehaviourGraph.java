@@ -80,7 +80,7 @@ final class BehaviourGraph {
   private final Random random = new Random(0);
   private @Nullable Node walkPosition;
   private @Nullable Throwable failure;
-
+  private boolean blocksFairAction;
   private long generated;
   private long distinct;
   private long outsideOfConstraints;
@@ -188,7 +188,8 @@ final class BehaviourGraph {
         edges.add(new Edge(target.key, step));
       }
     }
-
+    blocksFairAction |=
+        isEvaluated && !labels.areEnabledActionsTaken(edges.stream().map(Edge::label).toList());
     return edges;
   }
 
@@ -282,6 +283,13 @@ final class BehaviourGraph {
 
   private Node get(long key) {
     return Objects.requireNonNull(nodes.get(key));
+  }
+
+  /**
+   * Returns whether some state enables a fair action that none of the state's outgoing steps takes.
+   */
+  boolean blocksFairAction() {
+    return blocksFairAction;
   }
 
   boolean isExhausted() {

@@ -121,7 +121,7 @@ public final class CounterexampleReview {
                     : "violates " + violation.property());
     String reason;
     try {
-      return decide(run, found);
+      return decide(run, conjuncts, found);
     } catch (UndecidedException e) {
       reason = e.getMessage();
     } catch (OutOfMemoryError e) {
@@ -140,7 +140,7 @@ public final class CounterexampleReview {
                         .formatted(found, reason))));
   }
 
-  private Optional<Conclusion> decide(List<TLCState> run, String found)
+  private Optional<Conclusion> decide(List<TLCState> run, String doubtful, String found)
       throws UndecidedException, SpecException {
     long limit = Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
     long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
@@ -152,7 +152,7 @@ public final class CounterexampleReview {
       if (!run.isEmpty()) {
         BehaviourGraph extensions = new BehaviourGraph(spec, labels, conjuncts);
         extensions.addCounterexample(run);
-        if (search(extensions, shortLimit).isPresent()) {
+        if (extendsToBehaviour(extensions, shortLimit, doubtful)) {
           return Optional.empty();
         }
       }
@@ -212,6 +212,33 @@ public final class CounterexampleReview {
     StepLabels labels = new StepLabels(tool);
     labels.add(new Action[] {conjunct}, /* isNegated= */ false);
     return !labels.hasActions();
+  }
+
+  /**
+   * Returns whether some behaviour begins with the graph's counterexample. After a type error, some
+   * steps cannot be evaluated, so a search may find no fair loop. The run then counts if the search
+   * has seen all states that it can compute, and the next-state relation blocks no fair action in
+   * them.
+   */
+  private boolean extendsToBehaviour(BehaviourGraph graph, long limit, String doubtful)
+      throws UndecidedException {
+    try {
+      return search(graph, limit).isPresent();
+    } catch (UndecidedException e) {
+      if (!graph.isExhausted()
+          || graph.blocksFairAction()
+          || isCancelled.getAsBoolean()
+          || !MachineClosure.hasOnlyFairness(tool)) {
+        throw e;
+      }
+      spec.diagnostics()
+          .warn(
+              CheckCode.MACHINE_CLOSURE.with(
+                  ("the verdict assumes that %s is fairness of parts of the next-state relation."
+                          + " This was tested in states after the counterexample, but not proved")
+                      .formatted(doubtful)));
+      return true;
+    }
   }
 
   /** Returns a behaviour that violates a safety property, or empty if there is none. */

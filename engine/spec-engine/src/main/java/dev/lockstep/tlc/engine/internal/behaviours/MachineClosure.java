@@ -35,8 +35,10 @@ public final class MachineClosure {
   private final FormulaComparison comparison;
 
   private final @Nullable TLCState start;
+  private final boolean needsProof;
 
-  private MachineClosure(Tool tool, @Nullable TLCState start) {
+  private MachineClosure(Tool tool, @Nullable TLCState start, boolean needsProof) {
+    this.needsProof = needsProof;
     this.start = start;
     this.tool = tool;
     this.comparison = new FormulaComparison(tool);
@@ -53,7 +55,15 @@ public final class MachineClosure {
    * @param last the last state of the run, or null to ask about all runs
    */
   static List<Action> unprovenConjuncts(Tool tool, @Nullable TLCState last) {
-    return new MachineClosure(tool, last).unrecognized();
+    return new MachineClosure(tool, last, /* needsProof= */ true).unrecognized();
+  }
+
+  /**
+   * Returns whether all temporal conjuncts are weak or strong fairness conditions, even if their
+   * actions are not subactions of the next-state relation.
+   */
+  static boolean hasOnlyFairness(Tool tool) {
+    return new MachineClosure(tool, null, /* needsProof= */ false).unrecognized().isEmpty();
   }
 
   private List<Action> unrecognized() {
@@ -77,8 +87,9 @@ public final class MachineClosure {
     }
     return switch (formula.opcode()) {
       case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf ->
-          isSubstitutionHarmless(formula.context())
-              && new SubactionProof(tool, comparison, formula, start).succeeds();
+          !needsProof
+              || (isSubstitutionHarmless(formula.context())
+                  && new SubactionProof(tool, comparison, formula, start).succeeds());
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
           formula.operands().stream().allMatch(this::isFairness);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->

@@ -117,6 +117,21 @@ final class StepLabels {
     return label;
   }
 
+  /**
+   * Returns whether each fair action that is enabled in a state is taken by one of its steps.
+   *
+   * @param steps the labels of all steps from the state, of which there is at least one
+   */
+  boolean areEnabledActionsTaken(List<BitSet> steps) {
+    // In TLC's expansion of WF and SF, the action is the predicate that directly follows its
+    // ENABLED.
+    return onStates.stream()
+        .filter(predicate -> kind(predicate.formula()) == Kind.ENABLED)
+        .map(Predicate::number)
+        .filter(steps.getFirst()::get)
+        .allMatch(enabled -> steps.stream().anyMatch(step -> step.get(enabled + 1)));
+  }
+
   BitSet ofStep(BitSet ofState, TLCState from, TLCState to) {
     BitSet label = (BitSet) ofState.clone();
     for (Predicate predicate : onSteps) {
