@@ -13,14 +13,22 @@ import java.util.List;
  */
 public final class Corpus {
 
-  /** Validates one log. */
+  /**
+   * Validates one log.
+   *
+   * @hidden only kept for compatibility
+   */
   @FunctionalInterface
   public interface Task {
     /** Returns the report of {@code log}. */
     LogReport validate(Path log) throws SpecException, IOException;
   }
 
-  /** A consumer of the reports. */
+  /**
+   * A consumer of the reports.
+   *
+   * @hidden only kept for compatibility
+   */
   @FunctionalInterface
   public interface Sink {
     /** Accepts the next report. */

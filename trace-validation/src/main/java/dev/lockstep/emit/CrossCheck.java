@@ -32,6 +32,7 @@ public final class CrossCheck {
    * @param reason why the verdict is inconclusive, otherwise empty
    * @param emission the module that TLC checked
    * @param tlc TLC's own result
+   * @hidden only kept for compatibility
    */
   public record Result(
       Verdict verdict,

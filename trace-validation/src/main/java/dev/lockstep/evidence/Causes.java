@@ -22,7 +22,11 @@ public record Causes(List<Step> steps, boolean complete) {
     steps = List.copyOf(steps);
   }
 
-  /** The reason why a step was selected. */
+  /**
+   * The reason why a step was selected.
+   *
+   * @hidden only kept for compatibility
+   */
   public enum Role {
     /** The step changed a part of the state that the reason for the rejection reads. */
     DIRECT,
@@ -43,6 +47,7 @@ public record Causes(List<Step> steps, boolean complete) {
    * @param call its action with all arguments, whether or not they were logged
    * @param event the event that it belongs to; empty for a hidden step
    * @param changes those of its changes that are read later
+   * @hidden only kept for compatibility
    */
   public record Step(Role role, ActionCall call, Optional<TraceEvent> event, List<Fact> changes) {
     /** Copies the changes. */

@@ -15,7 +15,11 @@ public final class DeltaDebugging {
 
   private DeltaDebugging() {}
 
-  /** Tests whether a shorter list still has the property. */
+  /**
+   * Tests whether a shorter list still has the property.
+   *
+   * @hidden only kept for compatibility
+   */
   @FunctionalInterface
   public interface Attempt<E, X extends Exception, Y extends Exception> {
 

@@ -153,7 +153,11 @@ public final class Observations {
     return values.isEmpty() ? 1 : 1 + values.size() * estimateSize(values.iterator().next());
   }
 
-  /** A comparison of one event with steps, which can be reused for many source states. */
+  /**
+   * A comparison of one event with steps, which can be reused for many source states.
+   *
+   * @hidden only kept for compatibility
+   */
   public final class Comparison {
     private final List<VariableObservation> variables;
 
@@ -186,6 +190,8 @@ public final class Observations {
   /**
    * The state before a step. Each of its values is converted only once, however many steps are
    * compared.
+   *
+   * @hidden only kept for compatibility
    */
   public final class Before {
     private final SpecState state;

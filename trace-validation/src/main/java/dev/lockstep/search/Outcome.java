@@ -33,7 +33,11 @@ public record Outcome(
     boolean witnessOnly,
     List<String> exchangeable) {
 
-  /** The ways in which a search can end. */
+  /**
+   * The ways in which a search can end.
+   *
+   * @hidden only kept for compatibility
+   */
   public enum Ending {
     /** Some behaviour agrees with all events. */
     ACCEPTED,
@@ -50,6 +54,7 @@ public record Outcome(
    *
    * @param cut the consumed events
    * @param nodes the nodes, one per state
+   * @hidden only kept for compatibility
    */
   public record Reached(Cut cut, List<Node> nodes) {
     /** Copies the nodes. */

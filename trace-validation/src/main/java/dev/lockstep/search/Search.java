@@ -131,6 +131,7 @@ public final class Search {
    *     about the bounds that limited the search
    * @param showsAllChanges whether the run did not fail, and its events mention each variable that
    *     their steps change
+   * @hidden only kept for compatibility
    */
   public record Decision(
       Outcome outcome, Optional<String> doubt, List<String> warnings, boolean showsAllChanges) {
@@ -349,6 +350,7 @@ public final class Search {
    * @param states the distinct states after the event
    * @param budget a sentence that names the budget that ran out, in which case {@code states} is
    *     incomplete
+   * @hidden only kept for compatibility
    */
   public record Advance(List<SpecState> states, Optional<String> budget) {
     /** Copies the states. */

@@ -87,7 +87,11 @@ public final class JsonLine implements AutoCloseable {
   private final boolean wholeFile;
   private JsonLocation last = JsonLocation.NA;
 
-  /** A callback that reads the value of one field of an object, or one element of an array. */
+  /**
+   * A callback that reads the value of one field of an object, or one element of an array.
+   *
+   * @hidden only kept for compatibility
+   */
   public interface FieldReader {
     /** Reads the value of the field {@code name}, or of the element at position {@code name}. */
     void read(String name) throws TraceException;

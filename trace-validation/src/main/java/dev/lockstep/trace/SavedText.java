@@ -41,6 +41,8 @@ public final class SavedText {
 
   /**
    * Thrown if a file is compressed in an unsupported format. The message is a complete sentence.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class PackedException extends IOException {
 

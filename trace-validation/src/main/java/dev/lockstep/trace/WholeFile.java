@@ -60,7 +60,11 @@ public final class WholeFile implements Closeable {
     UNFINISHED.removeIf(path -> path.toFile().delete());
   }
 
-  /** Writes the content of a file. */
+  /**
+   * Writes the content of a file.
+   *
+   * @hidden only kept for compatibility
+   */
   @FunctionalInterface
   public interface Content {
 

@@ -34,6 +34,7 @@ public record Breakable(
    *
    * @param model the name of the model that holds
    * @param twin the name of the model that violates the property
+   * @hidden only kept for compatibility
    */
   public record Witness(String model, String twin) {}
 

@@ -39,6 +39,7 @@ public final class Rerun {
    * @param allowed whether the spec allows the step in this state
    * @param outcome a description of what the code did
    * @param changes the changes of the spec's variables, one per line
+   * @hidden only kept for compatibility
    */
   public record Shown(
       int number,
@@ -53,7 +54,11 @@ public final class Rerun {
     }
   }
 
-  /** A listener that is notified of each step. It may block to delay the next step. */
+  /**
+   * A listener that is notified of each step. It may block to delay the next step.
+   *
+   * @hidden only kept for compatibility
+   */
   public interface Audience {
     /** Called after a step on which code and spec agree. */
     void show(Shown step);
@@ -65,6 +70,7 @@ public final class Rerun {
    * @param finding the difference between code and spec, if there is one
    * @param warnings if there is no difference, one sentence for each thing that was not checked or
    *     that makes the result almost meaningless
+   * @hidden only kept for compatibility
    */
   public record Result(Optional<Finding> finding, List<String> warnings) {
     /** Copies the warnings. */

@@ -17,7 +17,11 @@ public final class TwinLayer implements KillLayer {
 
   private final Checks checks;
 
-  /** Provides the results for weak twins, by checking them or from a cache. */
+  /**
+   * Provides the results for weak twins, by checking them or from a cache.
+   *
+   * @hidden only kept for compatibility
+   */
   @FunctionalInterface
   public interface Checks {
 

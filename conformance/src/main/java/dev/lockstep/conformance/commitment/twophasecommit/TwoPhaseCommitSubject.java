@@ -67,6 +67,8 @@ public final class TwoPhaseCommitSubject extends ForwardingSubject<Message> {
   /**
    * Creates the same subjects as {@link TwoPhaseCommitBinding}, which is the class that the tools
    * use.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

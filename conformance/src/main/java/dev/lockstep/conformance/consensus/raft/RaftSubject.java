@@ -67,6 +67,8 @@ public class RaftSubject implements Subject<Message> {
   /**
    * A factory for the same subjects as {@link RaftCode}, which is the class that the tools
    * discover.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

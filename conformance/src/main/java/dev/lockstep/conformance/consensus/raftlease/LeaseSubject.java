@@ -63,6 +63,8 @@ public final class LeaseSubject extends ExtensionSubject {
   /**
    * A factory for the same subjects as {@link LeaseBinding}, which is the class that the tools
    * discover.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

@@ -37,6 +37,8 @@ public final class RaftMembershipSubject extends ExtensionSubject {
   /**
    * A factory for the same subjects as {@link RaftMembershipBinding}, which is the class that the
    * tools discover.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

@@ -36,6 +36,8 @@ public final class RaftPreVoteSubject extends ExtensionSubject {
   /**
    * A factory for the same subjects as {@link RaftPreVoteBinding}, which is the class that the
    * tools discover.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

@@ -52,6 +52,8 @@ public final class ReadIndexSubject extends ExtensionSubject {
   /**
    * A factory for the same subjects as {@link ReadIndexBinding}, which is the class that the tools
    * discover.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

@@ -44,6 +44,8 @@ public final class RaftSnapshotSubject extends ExtensionSubject {
   /**
    * A factory for the same subjects as {@link RaftSnapshotBinding}, which is the class that the
    * tools discover.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

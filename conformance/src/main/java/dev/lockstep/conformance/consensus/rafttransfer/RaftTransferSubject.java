@@ -31,6 +31,8 @@ public final class RaftTransferSubject extends ExtensionSubject {
   /**
    * A factory for the same subjects as {@link RaftTransferBinding}, which is the class that the
    * tools discover.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {

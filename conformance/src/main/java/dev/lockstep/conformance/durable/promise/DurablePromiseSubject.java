@@ -59,7 +59,11 @@ public final class DurablePromiseSubject extends ForwardingSubject<Message> {
 
   private static final Timer READ = Timer.after(Span.ofMillis(40, 300));
 
-  /** Creates the same subjects as {@link DurablePromiseBinding}, which the tools use directly. */
+  /**
+   * Creates the same subjects as {@link DurablePromiseBinding}, which the tools use directly.
+   *
+   * @hidden only kept for compatibility
+   */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {
       super(new DurablePromiseBinding());

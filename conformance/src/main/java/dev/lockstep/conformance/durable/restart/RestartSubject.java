@@ -51,7 +51,11 @@ public final class RestartSubject extends ForwardingSubject<Message> {
 
   private static final Timer CHANGE = Timer.after(Span.ofMillis(100, 1_500));
 
-  /** Creates the same subjects as {@link RestartBinding}, which the tools use directly. */
+  /**
+   * Creates the same subjects as {@link RestartBinding}, which the tools use directly.
+   *
+   * @hidden only kept for compatibility
+   */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {
       super(new RestartBinding());

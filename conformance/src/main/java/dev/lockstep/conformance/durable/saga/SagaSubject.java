@@ -41,7 +41,11 @@ public final class SagaSubject extends ForwardingSubject<Message> {
   /** A service refuses its step in about one saga in four, whatever the number of steps. */
   private static final double REFUSAL_PROBABILITY = 0.25;
 
-  /** Creates the same subjects as {@link SagaBinding}, which the tools use directly. */
+  /**
+   * Creates the same subjects as {@link SagaBinding}, which the tools use directly.
+   *
+   * @hidden only kept for compatibility
+   */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {
       super(new SagaBinding());

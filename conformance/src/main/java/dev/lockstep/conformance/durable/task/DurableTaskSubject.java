@@ -72,7 +72,11 @@ public final class DurableTaskSubject extends ForwardingSubject<Message> {
 
   private static final Timer PROCEED = Timer.after(Span.ofMillis(50, 500));
 
-  /** Creates the same subjects as {@link DurableTaskBinding}, which the tools use directly. */
+  /**
+   * Creates the same subjects as {@link DurableTaskBinding}, which the tools use directly.
+   *
+   * @hidden only kept for compatibility
+   */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {
       super(new DurableTaskBinding());

@@ -38,7 +38,11 @@ public final class LamportClockBinding implements ProtocolCode<Message> {
     return cluster(constants.nodes("Process"), constants.number("MaxClock"), LamportClock::new);
   }
 
-  /** A factory for the core of one process. */
+  /**
+   * A factory for the core of one process.
+   *
+   * @hidden only kept for compatibility
+   */
   public interface ClockOf {
     /** Returns the core of process {@code p}, given the names of all processes. */
     LamportClock create(NodeId p, Collection<NodeId> process);

@@ -37,6 +37,8 @@ public final class LamportClockSubject extends ForwardingSubject<Message> {
   /**
    * A factory that creates the same subjects as {@link LamportClockBinding}. The tools get their
    * subjects from the binding.
+   *
+   * @hidden only kept for compatibility
    */
   public static final class Factory extends ForwardingFactory<Message> {
     public Factory() {
