@@ -106,7 +106,8 @@ final class VisibleParts {
       String key = base.operand(1).literal();
       if (key == null) {
         return;
-      } else if (overwritten.add(key)) {
+      } else if (overwritten.add(key) && base.first().variables().containsAll(base.last().variables())) {
+// Another variable would be lost if the key were not in the domain.
         add(base.last(), indices);
       }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.symmetry;
 
+import util.Assert.TLCRuntimeException;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import dev.lockstep.value.TlaValue;
@@ -423,8 +424,8 @@ public final class FormulaDependencies {
   private Optional<TlaValue> tryConvert(Value value) {
     try {
       return Optional.of(values.fromTlc(value));
-    } catch (IllegalArgumentException e) {
-      // The value contains an infinite set.
+    } catch (IllegalArgumentException | TLCRuntimeException e) {
+// The value contains an infinite set.
       return Optional.empty();
     }
   }
