@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
+import tlc2.value.impl.OpValue;
 import dev.lockstep.tlc.engine.internal.ReachabilityWalk;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.scoping.OperatorClosure;
@@ -41,10 +42,10 @@ final class VariableUses {
   }
 
   /**
-   * Returns the variables of a formula that only gives them values which the current state
-   * determines, and an empty list for any other formula.
+   * Returns the variables of a formula that only gives them values which the current state and the {@code known} primed variables
+ * determine, and an empty list for any other formula.
    */
-  List<SymbolNode> assignedBy(ContextualFormula formula) {
+  List<SymbolNode> assignedBy(ContextualFormula formula, Predicate<SymbolNode> known) {
     List<SymbolNode> found = new ArrayList<>();
     boolean onlyAssigns =
         switch (formula.opcode()) {
@@ -52,7 +53,7 @@ final class VariableUses {
           case ToolGlobals.OPCODE_eq -> {
             SymbolNode target = primedVariable(formula.operands().getFirst());
             yield target != null
-                && formula.operands().getLast().level(tool) < LevelConstants.ActionLevel
+                && primesOnly(formula.operands().getLast(), known)
                 && found.add(target);
           }
           default -> false;
@@ -60,7 +61,28 @@ final class VariableUses {
     return onlyAssigns ? found : List.of();
   }
 
-  /** Adds the variables of a nested tuple, and returns whether it has no other items. */
+  /** Returns true only if all primed variables of a formula are {@code known}. */
+boolean primesOnly(ContextualFormula formula, Predicate<SymbolNode> known) {
+if (formula.level(tool) < LevelConstants.ActionLevel) { return true; }
+ContextualFormula plain = unfolded(formula);
+return ++steps <= MAX_STEPS && switch (plain.opcode()) {
+case ToolGlobals.OPCODE_prime -> {
+SymbolNode variable = primedVariable(plain);
+yield variable != null && known.test(variable);
+}
+case ToolGlobals.OPCODE_unchanged, ToolGlobals.OPCODE_sa, ToolGlobals.OPCODE_aa, ToolGlobals.OPCODE_cdot -> false;
+default -> plain.node() instanceof OpApplNode use
+&& use.getBdedQuantSymbolLists() == null && use.getUnbdedQuantSymbols() == null
+&& (plain.opcode() > 0 || isStandardOperator(plain))
+&& plain.operands().stream().allMatch(operand -> primesOnly(operand, known));
+};
+}
+
+private boolean isStandardOperator(ContextualFormula formula) {
+return formula.meaning(tool) instanceof OpValue && ((OpApplNode) formula.node()).getOperator() instanceof OpDefNode definition && definition.getSource().isStandardModule();
+}
+
+/** Adds the variables of a nested tuple, and returns whether it has no other items. */
   private boolean addVariables(ContextualFormula formula, List<SymbolNode> found) {
     SymbolNode variable = variable(formula);
     ContextualFormula tuple = unfolded(formula);
@@ -104,10 +126,15 @@ final class VariableUses {
     }
   }
 
-  /** Returns whether a set is a variable, or the domain of a variable, and no step changes it. */
-  boolean isFixed(ContextualFormula set) {
-    ContextualFormula plain = unfolded(set);
-    boolean isDomain = plain.opcode() == ToolGlobals.OPCODE_domain;
+  /** Returns whether a set is built from constants, and from variables or their domains that no step changes. */
+boolean isFixed(ContextualFormula set) {
+ContextualFormula plain = unfolded(set);
+String operator = plain.opcode() > 0 || isStandardOperator(plain) ? ((OpApplNode) plain.node()).getOperator().getName().toString() : "";
+if (plain.constant(tool) != null) { return true; }
+else if (Set.of("..", "+", "-", "\\", "\\union", "\\intersect").contains(operator)) {
+return ++steps <= MAX_STEPS && plain.operands().stream().allMatch(this::isFixed);
+}
+boolean isDomain = plain.opcode() == ToolGlobals.OPCODE_domain || operator.equals("Len");
     SymbolNode variable = variable(isDomain ? plain.operands().getFirst() : plain);
     return variable != null && keeps(next(), variable, isDomain);
   }
@@ -125,7 +152,7 @@ final class VariableUses {
           action.operands().stream().allMatch(keeps);
       case ToolGlobals.OPCODE_ite -> action.operands().stream().skip(1).allMatch(keeps);
       case ToolGlobals.OPCODE_be -> keeps.test(ArbitraryElement.body(action));
-      case ToolGlobals.OPCODE_unchanged -> assignedBy(action).contains(variable);
+      case ToolGlobals.OPCODE_unchanged -> assignedBy(action, primed -> false).contains(variable);
       case ToolGlobals.OPCODE_eq -> {
         ContextualFormula value = unfolded(action.operands().getLast());
         boolean isUpdate = onlyDomain && value.opcode() == ToolGlobals.OPCODE_exc;
@@ -151,7 +178,7 @@ final class VariableUses {
   }
 
   /** Expands the definitions at the top of a formula, except for recursive ones. */
-  private ContextualFormula unfolded(ContextualFormula formula) {
+  ContextualFormula unfolded(ContextualFormula formula) {
     boolean isRecursive =
         formula.meaning(tool) instanceof OpDefNode called && called.getInRecursive();
     ContextualFormula inner = isRecursive ? null : formula.expanded(tool);
