@@ -1,5 +1,7 @@
 package dev.lockstep.tlc;
 
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.check.Checker;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.Collections;
@@ -432,20 +434,6 @@ public final class ModelChecker {
   public static EngineResult search(
       SpecSource source, Options options, Search search, Engine engine)
       throws SpecException, InterruptedException {
-    try {
-      // The checker depends on the types of this package, so this package calls it by name.
-      return (EngineResult)
-          Class.forName("dev.lockstep.tlc.internal.check.Checker")
-              .getMethod("search", SpecSource.class, Options.class, Search.class, Engine.class)
-              .invoke(null, source, options, search, engine);
-    } catch (ReflectiveOperationException e) {
-      switch (e.getCause()) {
-        case SpecException refused -> throw refused;
-        case InterruptedException interrupted -> throw interrupted;
-        case RuntimeException failure -> throw failure;
-        case Error failure -> throw failure;
-        case null, default -> throw new LinkageError("the checker cannot be reached", e);
-      }
-    }
+    return Checker.search(source, CheckRequest.builder().options(options).search(search).engine(engine).build()).found();
   }
 }

@@ -9,7 +9,7 @@ import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.tlc.CheckWorker;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.EngineResult;
-import dev.lockstep.tlc.ModelChecker;
+
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.Search;
@@ -48,14 +48,7 @@ public final class Checker {
 
   private Checker() {}
 
-  /** Checks a model for {@link ModelChecker}, which calls this method by its name. */
-  public static EngineResult search(
-      SpecSource source, Options options, Search search, Engine engine)
-      throws SpecException, InterruptedException {
-    return search(
-            source, CheckRequest.builder().options(options).search(search).engine(engine).build())
-        .found();
-  }
+  
 
   /**
    * Checks a model.
