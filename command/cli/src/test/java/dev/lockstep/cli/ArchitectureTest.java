@@ -8,7 +8,6 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.tlc.ModelChecker;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -19,6 +18,7 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Result;
+import dev.lockstep.tlc.ModelChecker;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -369,10 +369,20 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** {@link ModelChecker} is exempt. It is a released adapter for the internal checker, which uses the released types of the same package, and none of them can move. */
-@Test
+  /**
+   * {@link ModelChecker} is exempt. It is a released adapter for the internal checker, which uses
+   * the released types of the same package, and none of them can move.
+   */
+  @Test
   void packages_have_no_cycles() {
-    slices().matching("dev.lockstep.(**)").should().beFreeOfCycles().ignoreDependency(JavaClass.Predicates.equivalentTo(ModelChecker.class), resideInAPackage("dev.lockstep.tlc.internal..")).check(CLASSES);
+    slices()
+        .matching("dev.lockstep.(**)")
+        .should()
+        .beFreeOfCycles()
+        .ignoreDependency(
+            JavaClass.Predicates.equivalentTo(ModelChecker.class),
+            resideInAPackage("dev.lockstep.tlc.internal.."))
+        .check(CLASSES);
   }
 
   /**

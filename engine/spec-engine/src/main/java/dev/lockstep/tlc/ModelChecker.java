@@ -1,7 +1,7 @@
 package dev.lockstep.tlc;
 
-import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.Collections;
@@ -434,6 +434,8 @@ public final class ModelChecker {
   public static EngineResult search(
       SpecSource source, Options options, Search search, Engine engine)
       throws SpecException, InterruptedException {
-    return Checker.search(source, CheckRequest.builder().options(options).search(search).engine(engine).build()).found();
+    return Checker.search(
+            source, CheckRequest.builder().options(options).search(search).engine(engine).build())
+        .found();
   }
 }

@@ -346,17 +346,18 @@ class SpecMutationsTest {
   }
 
   @Test
-void a_property_named_deadlock_does_not_turn_on_the_check_for_deadlocks() throws Exception {
-for (String section : List.of(Configuration.INVARIANT, Configuration.PROPERTY)) {
-String text = "SPECIFICATION Spec CHECK_DEADLOCK FALSE " + section + " deadlock Other";
-MutationConfig config = MutationConfig.of(new SpecSource("M", List.of(), "M.cfg", text));
-Configuration only = Configuration.of(config.checkingOnly("deadlock"));
+  void a_property_named_deadlock_does_not_turn_on_the_check_for_deadlocks() throws Exception {
+    for (String section : List.of(Configuration.INVARIANT, Configuration.PROPERTY)) {
+      String text = "SPECIFICATION Spec CHECK_DEADLOCK FALSE " + section + " deadlock Other";
+      MutationConfig config = MutationConfig.of(new SpecSource("M", List.of(), "M.cfg", text));
+      Configuration only = Configuration.of(config.checkingOnly("deadlock"));
 
-assertThat(only.names(section)).containsExactly("deadlock");
-assertThat(only.checksDeadlock()).isFalse();
-}}
+      assertThat(only.names(section)).containsExactly("deadlock");
+      assertThat(only.checksDeadlock()).isFalse();
+    }
+  }
 
-/** Writes a mutant into a directory below that of its spec, and loads it. */
+  /** Writes a mutant into a directory below that of its spec, and loads it. */
   private static Spec load(SpecMutant mutant, SpecSource source) throws Exception {
     Path changed = source.directories().getFirst().resolve(mutant.id());
     MutatedModule.of(mutant).write(changed);

@@ -2,10 +2,10 @@ package dev.lockstep.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.value.TlaValue;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -196,22 +196,27 @@ final class MachineClosureTest extends SmallModelTestBase {
   }
 
   /** A search for a behaviour fails when {@code x} is 9, so only the text can confirm the run. */
-@Tag("ci")
-@ParameterizedTest
-@CsvSource(delimiter = ';', quoteCharacter = '"', value = {
-"Tick(1) /\\ h' = Append(h, [to |-> x']); VIOLATED",
-"Tick(1) /\\ h' = h /\\ h' = <<x' \\div 5>>; INCONCLUSIVE",
-"Tick(1) /\\ IF x' > 1 THEN h' = <<x>> ELSE UNCHANGED h; VIOLATED",
-"Tick(1) /\\ (IF x > 4 THEN h' = <<x>> ELSE TRUE) /\\ h' = h; INCONCLUSIVE",
-"h' = h /\\ IF x >= 0 THEN Tick(1) ELSE FALSE; VIOLATED",
-"h' = h /\\ IF x < 5 THEN Tick(1) ELSE FALSE; INCONCLUSIVE",
-"\\E <<p, q>> \\in {<<1, 1>>} : Tick(p) /\\ h' = h; VIOLATED",
-"\\E <<p, q>> \\in {<<3, 1>>} : Tick(p) /\\ h' = h; INCONCLUSIVE",
-"\\E p \\in 1..Len(h) : Tick(p) /\\ h' = h; VIOLATED",
-"\\E p \\in 1..Len(h) : Tick(p) /\\ h' = IF x < 5 THEN h ELSE <<>>; INCONCLUSIVE",
-"\\E p \\in {q \\in {1} : x >= 0} : Tick(p) /\\ h' = h; VIOLATED",
-"\\E p \\in {q \\in {1} : x < 5} : Tick(p) /\\ h' = h; INCONCLUSIVE"})
-void the_text_confirms_a_run_if_it_shows_that_the_fair_action_is_a_step(String next, Verdict verdict) throws Exception {
+  @Tag("ci")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '"',
+      value = {
+        "Tick(1) /\\ h' = Append(h, [to |-> x']); VIOLATED",
+        "Tick(1) /\\ h' = h /\\ h' = <<x' \\div 5>>; INCONCLUSIVE",
+        "Tick(1) /\\ IF x' > 1 THEN h' = <<x>> ELSE UNCHANGED h; VIOLATED",
+        "Tick(1) /\\ (IF x > 4 THEN h' = <<x>> ELSE TRUE) /\\ h' = h; INCONCLUSIVE",
+        "h' = h /\\ IF x >= 0 THEN Tick(1) ELSE FALSE; VIOLATED",
+        "h' = h /\\ IF x < 5 THEN Tick(1) ELSE FALSE; INCONCLUSIVE",
+        "\\E <<p, q>> \\in {<<1, 1>>} : Tick(p) /\\ h' = h; VIOLATED",
+        "\\E <<p, q>> \\in {<<3, 1>>} : Tick(p) /\\ h' = h; INCONCLUSIVE",
+        "\\E p \\in 1..Len(h) : Tick(p) /\\ h' = h; VIOLATED",
+        "\\E p \\in 1..Len(h) : Tick(p) /\\ h' = IF x < 5 THEN h ELSE <<>>; INCONCLUSIVE",
+        "\\E p \\in {q \\in {1} : x >= 0} : Tick(p) /\\ h' = h; VIOLATED",
+        "\\E p \\in {q \\in {1} : x < 5} : Tick(p) /\\ h' = h; INCONCLUSIVE"
+      })
+  void the_text_confirms_a_run_if_it_shows_that_the_fair_action_is_a_step(
+      String next, Verdict verdict) throws Exception {
     String model =
         """
         VARIABLES x, h
@@ -221,10 +226,10 @@ void the_text_confirms_a_run_if_it_shows_that_the_fair_action_is_a_step(String n
         """
             .formatted(next);
 
-assertThat(check(model, "SPECIFICATION Spec INVARIANT Small").verdict()).isEqualTo(verdict);
-}
+    assertThat(check(model, "SPECIFICATION Spec INVARIANT Small").verdict()).isEqualTo(verdict);
+  }
 
-@Test
+  @Test
   void a_fair_action_that_no_step_can_take_is_not_mistaken_for_a_subaction() throws Exception {
     String model =
         """

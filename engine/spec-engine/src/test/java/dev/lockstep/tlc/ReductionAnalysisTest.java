@@ -62,7 +62,7 @@ class ReductionAnalysisTest extends SmallModelTestBase {
         "\\E n \\in {x} : LET J == INSTANCE Inner WITH a <- x, b <- n IN J!Low /\\ I!Step; x < 2;"
             + " INVARIANT Extra",
         "Flip /\\ h' = IF h = 0 THEN 1 ELSE 9 \\div h; x < 2; INVARIANT Extra",
-"LET unused == h > 0 IN UNCHANGED vars /\\ UNCHANGED h; x < 2; INVARIANT Extra"
+        "LET unused == h > 0 IN UNCHANGED vars /\\ UNCHANGED h; x < 2; INVARIANT Extra"
       })
   void a_history_that_feeds_only_itself_is_sound(String next, String extra, String config)
       throws Exception {
@@ -75,14 +75,15 @@ class ReductionAnalysisTest extends SmallModelTestBase {
       quoteCharacter = '`',
       value = {
         "Flip /\\ h' = h + (9 \\div (9 - h)); TRUE; ``; Model.tla:15",
-"Flip /\\ h' = <<1, 2, 3>>[h + 1]; TRUE; ``; Model.tla:15",
-"Flip /\\ h' = h + Head([i \\in 1..(9 - h) |-> 1]); TRUE; ``; Model.tla:15",
-"Flip /\\ h' = CHOOSE n \\in 0..9 : n > h; TRUE; ``; Model.tla:15",
-"Flip /\\ CASE h < 9 -> Log; TRUE; ``; Model.tla:15",
-"Flip /\\ IF h < 9 THEN Log ELSE TRUE; TRUE; ``; Model.tla:15",
-"Flip /\\ Log /\\ PrintT(TLCSet(1, h)); TRUE; ``; Model.tla:15",
-"Flip /\\ Log; ~ENABLED (x' = x /\\ h' = h % 9 /\\ <<TRUE>>_vars); INVARIANT Extra; Model.tla:16",
-"Flip /\\ Log /\\ h < 9; TRUE; ``; Model.tla:15",
+        "Flip /\\ h' = <<1, 2, 3>>[h + 1]; TRUE; ``; Model.tla:15",
+        "Flip /\\ h' = h + Head([i \\in 1..(9 - h) |-> 1]); TRUE; ``; Model.tla:15",
+        "Flip /\\ h' = CHOOSE n \\in 0..9 : n > h; TRUE; ``; Model.tla:15",
+        "Flip /\\ CASE h < 9 -> Log; TRUE; ``; Model.tla:15",
+        "Flip /\\ IF h < 9 THEN Log ELSE TRUE; TRUE; ``; Model.tla:15",
+        "Flip /\\ Log /\\ PrintT(TLCSet(1, h)); TRUE; ``; Model.tla:15",
+        "Flip /\\ Log; ~ENABLED (x' = x /\\ h' = h % 9 /\\ <<TRUE>>_vars); INVARIANT Extra;"
+            + " Model.tla:16",
+        "Flip /\\ Log /\\ h < 9; TRUE; ``; Model.tla:15",
         "Flip /\\ Log /\\ h' < 9; TRUE; ``; Model.tla:15",
         "Flip /\\ Log /\\ h' = 1; TRUE; ``; Model.tla:15",
         "Log /\\ Set(x, h % 2); TRUE; ``; Model.tla:15",
@@ -182,9 +183,9 @@ class ReductionAnalysisTest extends SmallModelTestBase {
         "<<up \\subseteq {a, b}, <<>> \\in Queues, ToString(Cardinality(up))>>",
         "{<<Pick({<<e>> : e \\in {n}}), F!ChooseUnique(up, LAMBDA o : o \\in {n})>> : n \\in up}",
         "load[CHOOSE n \\in up : \\A o \\in up : load[n] >= load[o]]",
-"(CHOOSE m \\in msgs : \\A o \\in msgs : o.n <= m.n).n",
-"Cardinality(up) # 1 \\/ load[Pick(up)] = 0",
-"<<Pick({m.n : m \\in msgs}), Q!SetToSeq({load[n] : n \\in up})>>",
+        "(CHOOSE m \\in msgs : \\A o \\in msgs : o.n <= m.n).n",
+        "Cardinality(up) # 1 \\/ load[Pick(up)] = 0",
+        "<<Pick({m.n : m \\in msgs}), Q!SetToSeq({load[n] : n \\in up})>>",
         "IF Cardinality(up) = 1 THEN Pick(up) ELSE {CHOOSE n \\in up : n = m.from : m \\in msgs}",
         "<<F!FoldSet(LAMBDA n, t : load[n] + t, 0, up), F!FoldFunction(+, 0, load)>>",
         "LET RECURSIVE Sum(_) Sum(S) == IF S = {} THEN 0 ELSE LET n == Pick(S) IN load[n] + Sum(S"
@@ -208,9 +209,9 @@ class ReductionAnalysisTest extends SmallModelTestBase {
         "Pick(DOMAIN load); 12",
         "IF Cardinality(up) = 1 THEN 0 ELSE Pick(up); 12",
         "LET top == CHOOSE m \\in msgs : \\A o \\in msgs : o.n <= m.n IN <<top.n, top.v>>; 16",
-"load[CHOOSE n \\in up : \\A o \\in {n} : load[n] >= load[o]]; 16",
-"Cardinality(up) = 1 \\/ load[Pick(up)] = 0; 12",
-"load[a]; 16",
+        "load[CHOOSE n \\in up : \\A o \\in {n} : load[n] >= load[o]]; 16",
+        "Cardinality(up) = 1 \\/ load[Pick(up)] = 0; 12",
+        "load[a]; 16",
         "load[Boss]; 16",
         "<<>> \\in BossQueues; 16",
         "Q!SetToSeq(up); 16",
@@ -227,15 +228,22 @@ class ReductionAnalysisTest extends SmallModelTestBase {
   }
 
   @ParameterizedTest
-@CsvSource(delimiter = ';', value = {"Nat; false", "Nat \\cup {-1}; false", "IF n = Boss THEN Nat ELSE Int; true"})
-void a_constant_function_may_have_infinite_sets_as_values(String range, boolean warns) throws Exception {
-String body = NODES + "Type == [n \\in Node |-> %s]\n".formatted(range) + "Inv == \\A n \\in up : load[n] \\in Type[n]";
-String config = "INIT Init NEXT Next SYMMETRY Sym INVARIANT Inv CONSTANTS a = a b = b Node = {a, b}";
+  @CsvSource(
+      delimiter = ';',
+      value = {"Nat; false", "Nat \\cup {-1}; false", "IF n = Boss THEN Nat ELSE Int; true"})
+  void a_constant_function_may_have_infinite_sets_as_values(String range, boolean warns)
+      throws Exception {
+    String body =
+        NODES
+            + "Type == [n \\in Node |-> %s]\n".formatted(range)
+            + "Inv == \\A n \\in up : load[n] \\in Type[n]";
+    String config =
+        "INIT Init NEXT Next SYMMETRY Sym INVARIANT Inv CONSTANTS a = a b = b Node = {a, b}";
 
-assertThat(warnings(body, config).isEmpty()).isEqualTo(!warns);
-}
+    assertThat(warnings(body, config).isEmpty()).isEqualTo(!warns);
+  }
 
-@Test
+  @Test
   void the_key_at_which_a_function_changes_is_unique_unless_a_step_changes_several()
       throws Exception {
     String body =

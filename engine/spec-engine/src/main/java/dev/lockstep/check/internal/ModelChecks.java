@@ -5,6 +5,7 @@ import dev.lockstep.catalog.PinnedCheck;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.check.AssessedSearch;
 import dev.lockstep.tlc.internal.check.Checker;
 import dev.lockstep.tlc.internal.check.PinnedSearch;
@@ -36,8 +37,14 @@ public final class ModelChecks {
    */
   public static CheckResult run(CheckSubject subject, CheckRequest request)
       throws SpecException, InterruptedException {
-    if (subject.pinnedFor(request.search()).isPresent()) {
-      return CheckResult.of(subject, request, searchPinned(subject, request), Optional.empty());
+    Optional<Model> pinned = subject.pinnedFor(request.search());
+    if (pinned.isPresent()) {
+      // Only one worker reproduces the counts of a pinned violation.
+      CheckRequest own =
+          request.hasChosenWorkers() || pinned.get().verdict() == Verdict.HOLDS
+              ? request
+              : request.toBuilder().workers(1).build();
+      return CheckResult.of(subject, own, searchPinned(subject, own), Optional.empty());
     }
     AtomicReference<@Nullable SymmetryReport> symmetry = new AtomicReference<>();
     Consumer<SymmetryReport> listener =

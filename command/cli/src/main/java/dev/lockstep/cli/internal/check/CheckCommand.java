@@ -15,7 +15,6 @@ import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.check.internal.FailedCheck;
 import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.check.internal.ProtocolCheckResult;
-import dev.lockstep.check.internal.SearchDefaults;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.ReportFile;
 import dev.lockstep.cli.internal.option.SpecOptions;
@@ -29,7 +28,6 @@ import dev.lockstep.report.internal.check.CheckReport;
 import dev.lockstep.tlc.CheckException;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker.Options;
-import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
@@ -299,16 +297,19 @@ public final class CheckCommand implements Callable<Integer> {
   private CheckResult search(String name, CheckSubject subject)
       throws InputException, SpecException, InterruptedException {
     try (ProgressLine line = output.progress()) {
-      Search search = searchOptions.search(budgetSeconds.isPresent(), output);
-      Optional<Model> pinned = subject.pinnedFor(search);
+      CheckRequest.Builder builder = request.toBuilder().limits(limits());
+      workers.ifPresent(builder::workers);
+      CheckRequest planned = searchOptions.complete(builder, output);
+      Optional<Model> pinned = subject.pinnedFor(planned.search());
       long total = pinned.isPresent() ? pinned.get().total().orElse(0) : 0;
       Options options =
-          options(workers.orElse(SearchDefaults.workers(subject, search)))
+          planned
+              .options()
               .withProgress(
                   p ->
                       line.show(
                           p.generated(), total, CheckProgress.text(p, searchOptions.simulate)));
-      CheckRequest own = request.toBuilder().options(options).search(search).build();
+      CheckRequest own = planned.toBuilder().limits(options).build();
       line.show("reading " + subject.source().module());
       Activity check = output.phases().follow("the model was checked");
       // The checker enforces the budget itself, and knows which parts of its work do not count.
@@ -373,7 +374,7 @@ public final class CheckCommand implements Callable<Integer> {
             .toList();
     int jobs = workers.orElseGet(CheckCommand::processors);
     CheckRunner runner =
-        new CheckRunner(request.toBuilder().options(options(1)).build(), jobs, output);
+        new CheckRunner(request.toBuilder().limits(limits()).workers(1).build(), jobs, output);
     List<CheckResult> finished = new CopyOnWriteArrayList<>();
     output
         .phases()
@@ -424,9 +425,8 @@ public final class CheckCommand implements Callable<Integer> {
 
   // Returns the line that compares the result with the pinned one.
 
-  private Options options(int threads) {
-    Options options =
-        Options.deterministic().withWorkers(threads).withStop(interruption::isStopRequested);
+  private Options limits() {
+    Options options = Options.deterministic().withStop(interruption::isStopRequested);
     return budgetSeconds.map(Duration::ofSeconds).map(options::withBudget).orElse(options);
   }
 

@@ -4,12 +4,12 @@ import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 import static dev.lockstep.cli.internal.option.OptionChecks.requireAtLeast;
 import static dev.lockstep.cli.internal.option.OptionChecks.requireJobCount;
 
-import dev.lockstep.check.internal.SearchDefaults;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -204,53 +203,41 @@ final class CheckSearchOptions {
     return byAction;
   }
 
-  private Search withWalk(Search.Simulation simulation) throws InputException {
-    try {
-      return isUniform()
-          ? simulation
-          : new Search.Swarm(simulation, weightsByAction(), Optional.empty());
-    } catch (IllegalArgumentException e) {
-      throw InputException.from(e);
-    }
-  }
-
-  /**
-   * Returns the search that the options describe.
-   *
-   * @param hasBudget whether the search has a time limit
-   * @param output receives progress notes
-   */
-  Search search(boolean hasBudget, CommandOutput output) throws InputException {
+  /** Builds a request with the search that the options describe. */
+  CheckRequest complete(CheckRequest.Builder request, CommandOutput output) throws InputException {
     if (distributed) {
-      return new Search.Distributed(
-          ServerAddress.parse("--listen", listen.orElse(ServerAddress.DEFAULT)),
-          address -> printWorkerCommand(address, output),
-          output::progressNote,
-          fingerprintSets.orElse(0));
+      return request
+          .search(
+              new Search.Distributed(
+                  ServerAddress.parse("--listen", listen.orElse(ServerAddress.DEFAULT)),
+                  address -> printWorkerCommand(address, output),
+                  output::progressNote,
+                  fingerprintSets.orElse(0)))
+          .build();
     }
     if (!simulate) {
-      Duration interval =
-          checkpointSeconds.isPresent()
-              ? Duration.ofSeconds(checkpointSeconds.get())
-              : SearchDefaults.CHECKPOINT_INTERVAL;
-      return new Search.Exhaustive(
-          coverage,
-          recover
-              .or(() -> checkpoint)
-              .map(
-                  folder ->
-                      new Search.Checkpoints(
-                          folder, interval, recover.isPresent(), output::progressNote)));
+      request.search(new Search.Exhaustive(coverage, Optional.empty()));
+      Optional<Duration> interval = checkpointSeconds.map(Duration::ofSeconds);
+      recover
+          .or(() -> checkpoint)
+          .ifPresent(
+              folder ->
+                  request.checkpointedSearch(
+                      coverage, folder, interval, recover.isPresent(), output::progressNote));
+      return request.build();
     }
     long used = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(RANDOM_SEED_BOUND));
     if (seed.isEmpty()) {
       // Print the seed now, in case the run never reaches a verdict.
       output.progressNote("simulating with --seed " + used);
     }
-    OptionalLong number =
-        behaviours.map(OptionalLong::of).orElse(SearchDefaults.behaviours(hasBudget));
-    int states = depth.orElse(SearchDefaults.depth(isUniform()));
-    return withWalk(new Search.Simulation(used, states, number, coverage));
+    try {
+      Optional<Map<String, Double>> swarmWeights =
+          isUniform() ? Optional.empty() : Optional.of(weightsByAction());
+      return request.simulation(used, depth, behaviours, swarmWeights, coverage).build();
+    } catch (IllegalArgumentException e) {
+      throw InputException.from(e);
+    }
   }
 
   private void printWorkerCommand(InetSocketAddress address, CommandOutput output) {

@@ -18,7 +18,9 @@ import dev.lockstep.tlc.internal.check.CheckCode;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +64,18 @@ class CheckResultTest {
         .isEqualTo(result.toJson().remove(List.of("seconds")).toString());
     assertThat(withoutTime(Files.readString(folder.resolve("java.html"))))
         .isEqualTo(withoutTime(Files.readString(folder.resolve("command.html"))));
+  }
+
+  @Test
+  void the_request_limits_a_simulation_unless_it_has_a_budget() {
+    request.simulation(
+        1, Optional.empty(), Optional.empty(), Optional.empty(), /* coverage= */ false);
+    assertThat(request.build().search())
+        .isEqualTo(new Search.Simulation(1, 100, OptionalLong.of(10_000), /* coverage= */ false));
+
+    request.limits(Options.deterministic().withBudget(Duration.ofMinutes(1)));
+    assertThat(request.build().search())
+        .isEqualTo(new Search.Simulation(1, 100, OptionalLong.empty(), /* coverage= */ false));
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.TerminalInfo;
 import dev.lockstep.tlc.Search;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,7 +185,8 @@ class LongRunsTest {
     CheckSearchOptions options = new CheckSearchOptions();
     options.distributed = true;
 
-    assertThat(options.search(false, new CommandOutput(TerminalInfo.NONE)))
+    assertThat(
+            options.complete(CheckRequest.builder(), new CommandOutput(TerminalInfo.NONE)).search())
         .isInstanceOfSatisfying(
             Search.Distributed.class,
             search -> assertThat(search.address().getAddress().isLoopbackAddress()).isTrue());

@@ -9,7 +9,6 @@ import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.tlc.CheckWorker;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.EngineResult;
-
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.Search;
@@ -47,8 +46,6 @@ public final class Checker {
   private static final Duration LOADING_GRACE = Duration.ofSeconds(3);
 
   private Checker() {}
-
-  
 
   /**
    * Checks a model.

@@ -4,20 +4,24 @@ import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker.Options;
 import dev.lockstep.tlc.Search;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * All settings of a model check. The defaults are those of {@code lockstep check}. One request can
  * be used for any number of models. Instances are immutable and thread-safe.
  *
  * @param options the workers and the limits; by default, one worker per processor and no limit
+ * @param hasChosenWorkers whether the caller has set the number of workers
  * @param search the kind of search; by default, an exhaustive one
  * @param chosenEngine the engine, unless it is the default one
  * @param strict whether a model that holds with a warning is inconclusive
@@ -36,6 +40,7 @@ import java.util.function.Consumer;
  */
 public record CheckRequest(
     Options options,
+    boolean hasChosenWorkers,
     Search search,
     Optional<Engine> chosenEngine,
     boolean strict,
@@ -49,6 +54,11 @@ public record CheckRequest(
     Executor cleanup,
     Optional<FileOverlay> overlay,
     Optional<SharedSecret> secret) {
+
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(10);
+  private static final int SWARM_DEPTH = 200;
+  private static final int UNIFORM_DEPTH = 100;
+  private static final long BEHAVIOURS = 10_000;
 
   /** A switch that changes how a model is checked. */
   public enum Flag {
@@ -135,7 +145,8 @@ public record CheckRequest(
   public Builder toBuilder() {
     Builder copy = new Builder();
     copy.options = options;
-    copy.search = search;
+    copy.hasChosenWorkers = hasChosenWorkers;
+    copy.search(search);
     copy.chosenEngine = chosenEngine;
     copy.strict = strict;
     copy.flags.addAll(flags);
@@ -186,7 +197,11 @@ public record CheckRequest(
   public static final class Builder {
     private Options options =
         Options.deterministic().withWorkers(Runtime.getRuntime().availableProcessors());
-    private Search search = Search.PLAIN;
+    private boolean hasChosenWorkers;
+
+    /** The search is created last, because its defaults depend on the limits. */
+    private Supplier<Search> search = () -> Search.PLAIN;
+
     private Optional<Engine> chosenEngine = Optional.empty();
     private boolean strict;
     private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
@@ -204,11 +219,67 @@ public record CheckRequest(
 
     public Builder options(Options value) {
       options = value;
+      return workers(value.workers());
+    }
+
+    /** Sets all options except the number of workers. */
+    public Builder limits(Options value) {
+      options = value.withWorkers(options.workers());
+      return this;
+    }
+
+    public Builder workers(int value) {
+      options = options.withWorkers(value);
+      hasChosenWorkers = true;
       return this;
     }
 
     public Builder search(Search value) {
-      search = value;
+      search = () -> value;
+      return this;
+    }
+
+    /** Chooses an exhaustive search with checkpoints. An empty interval means the default. */
+    public Builder checkpointedSearch(
+        boolean coverage,
+        Path folder,
+        Optional<Duration> interval,
+        boolean recover,
+        Consumer<String> notes) {
+      return search(
+          new Search.Exhaustive(
+              coverage,
+              Optional.of(
+                  new Search.Checkpoints(
+                      folder, interval.orElse(CHECKPOINT_INTERVAL), recover, notes))));
+    }
+
+    /**
+     * Chooses a simulation. An empty depth or number of behaviours means the default. Under a time
+     * limit, the default number is unlimited.
+     *
+     * @param swarmWeights the weights of actions for a swarm, or empty for uniform walks
+     */
+    public Builder simulation(
+        long walkSeed,
+        Optional<Integer> depth,
+        Optional<Long> behaviours,
+        Optional<Map<String, Double>> swarmWeights,
+        boolean coverage) {
+      search =
+          () -> {
+            OptionalLong usual =
+                options.budget().isPresent() ? OptionalLong.empty() : OptionalLong.of(BEHAVIOURS);
+            Search.Simulation walks =
+                new Search.Simulation(
+                    walkSeed,
+                    depth.orElse(swarmWeights.isPresent() ? SWARM_DEPTH : UNIFORM_DEPTH),
+                    behaviours.map(OptionalLong::of).orElse(usual),
+                    coverage);
+            return swarmWeights.isPresent()
+                ? new Search.Swarm(walks, swarmWeights.get(), Optional.empty())
+                : walks;
+          };
       return this;
     }
 
@@ -276,7 +347,8 @@ public record CheckRequest(
     public CheckRequest build() {
       return new CheckRequest(
           options,
-          search,
+          hasChosenWorkers,
+          search.get(),
           chosenEngine,
           strict,
           flags,

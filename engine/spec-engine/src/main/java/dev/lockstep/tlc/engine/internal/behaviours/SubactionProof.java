@@ -1,10 +1,9 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
-import java.util.Arrays;
-import tlc2.value.impl.TupleValue;
 import dev.lockstep.tlc.engine.internal.scoping.TlcContexts;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.FormalParamNode;
@@ -20,6 +19,7 @@ import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
 
 /**
@@ -161,27 +161,37 @@ final class SubactionProof {
 
   private boolean assignsOtherVariables(ContextualFormula goal) {
     List<SymbolNode> targets = variables.assignedBy(goal, this::hasNextValue);
-return targets.stream().noneMatch(this::hasNextValue) && assigned.addAll(targets);
-}
+    return targets.stream().noneMatch(this::hasNextValue) && assigned.addAll(targets);
+  }
 
-private boolean hasNextValue(SymbolNode variable) {
-return assigned.contains(variable) || variables.mayMention(fairness, variable);
-}
+  private boolean hasNextValue(SymbolNode variable) {
+    return assigned.contains(variable) || variables.mayMention(fairness, variable);
+  }
 
-/** Returns whether each branch of an {@code IF} follows, unless the facts rule it out. */
-private boolean branchesFollow(List<ContextualFormula> parts, List<Object> elements, int depth) {
-ContextualFormula condition = parts.getFirst();
-if (!variables.primesOnly(condition, this::hasNextValue)) { return false; }
-else if (follows(condition, elements, depth)) { return follows(parts.get(1), elements, depth); }
-boolean isFalse = facts.stream().anyMatch(fact -> fact.opcode() == ToolGlobals.OPCODE_lnot && comparison.areSame(fact.operands().getFirst(), condition));
-int before = assigned.size();
-if (!isFalse && !follows(parts.get(1), elements, depth)) { return false; }
-List<SymbolNode> inFirstBranch = List.copyOf(assigned.subList(before, assigned.size()));
-assigned.subList(before, assigned.size()).clear();
-boolean isProved = follows(parts.getLast(), elements, depth);
-assigned.addAll(inFirstBranch);
-return isProved;
-}
+  /** Returns whether each branch of an {@code IF} follows, unless the facts rule it out. */
+  private boolean branchesFollow(List<ContextualFormula> parts, List<Object> elements, int depth) {
+    ContextualFormula condition = parts.getFirst();
+    if (!variables.primesOnly(condition, this::hasNextValue)) {
+      return false;
+    } else if (follows(condition, elements, depth)) {
+      return follows(parts.get(1), elements, depth);
+    }
+    boolean isFalse =
+        facts.stream()
+            .anyMatch(
+                fact ->
+                    fact.opcode() == ToolGlobals.OPCODE_lnot
+                        && comparison.areSame(fact.operands().getFirst(), condition));
+    int before = assigned.size();
+    if (!isFalse && !follows(parts.get(1), elements, depth)) {
+      return false;
+    }
+    List<SymbolNode> inFirstBranch = List.copyOf(assigned.subList(before, assigned.size()));
+    assigned.subList(before, assigned.size()).clear();
+    boolean isProved = follows(parts.getLast(), elements, depth);
+    assigned.addAll(inFirstBranch);
+    return isProved;
+  }
 
   private boolean followsByForm(ContextualFormula goal, List<Object> elements, int depth) {
     if (!tryConsumeStep(depth)) {
@@ -203,7 +213,8 @@ return isProved;
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
           goal.operands().stream().allMatch(part -> follows(part, elements, depth + 1));
       case ToolGlobals.OPCODE_ite -> branchesFollow(goal.operands(), elements, depth + 1);
-case ToolGlobals.OPCODE_be -> instantiateWithWitnesses(goal, elements, depth).stream()
+      case ToolGlobals.OPCODE_be ->
+          instantiateWithWitnesses(goal, elements, depth).stream()
               .anyMatch(body -> follows(body, elements, depth + 1));
       default -> false;
     };
@@ -221,16 +232,25 @@ case ToolGlobals.OPCODE_be -> instantiateWithWitnesses(goal, elements, depth).st
       ContextualFormula domain =
           new ContextualFormula(node.getBdedQuantBounds()[i], quantifier.context());
       boolean isTuple = node.isBdedQuantATuple()[i];
-FormalParamNode[] names = node.getBdedQuantSymbolLists()[i];
-List<Object> members = elements.stream().filter(element -> isTuple ? element instanceof Value : isMember(element, domain, depth)).toList();
-for (FormalParamNode name : names) {
+      FormalParamNode[] names = node.getBdedQuantSymbolLists()[i];
+      List<Object> members =
+          elements.stream()
+              .filter(
+                  element -> isTuple ? element instanceof Value : isMember(element, domain, depth))
+              .toList();
+      for (FormalParamNode name : names) {
         choices =
             choices.stream()
                 .flatMap(choice -> members.stream().map(member -> choice.cons(name, member)))
                 .limit(MAX_STEPS)
                 .toList();
       }
-if (isTuple) { choices = choices.stream().filter(choice -> isMember(tuple(names, choice), domain, depth)).toList(); }
+      if (isTuple) {
+        choices =
+            choices.stream()
+                .filter(choice -> isMember(tuple(names, choice), domain, depth))
+                .toList();
+      }
     }
     return choices.stream()
         .map(choice -> new ContextualFormula(node.getArgs()[0], choice))
@@ -238,20 +258,29 @@ if (isTuple) { choices = choices.stream().filter(choice -> isMember(tuple(names,
   }
 
   private static Value tuple(FormalParamNode[] names, Context context) {
-return new TupleValue(Arrays.stream(names).map(name -> (Value) context.lookup(name)).toArray(Value[]::new));
-}
+    return new TupleValue(
+        Arrays.stream(names).map(name -> (Value) context.lookup(name)).toArray(Value[]::new));
+  }
 
-/** Returns whether a set has the form <code>{x \in S : P}</code>, and the facts put an element in it. */
-private boolean passesFilter(Object element, ContextualFormula set, int depth) {
-if (set.opcode() != ToolGlobals.OPCODE_sso || isAction(set) || !tryConsumeStep(depth)) { return false; }
-OpApplNode filter = (OpApplNode) set.node();
-Context inner = set.context().cons(filter.getBdedQuantSymbolLists()[0][0], element);
-return !filter.isBdedQuantATuple()[0]
-&& isMember(element, new ContextualFormula(filter.getBdedQuantBounds()[0], set.context()), depth + 1)
-&& follows(new ContextualFormula(filter.getArgs()[0], inner), List.of(), depth + 1);
-}
+  /**
+   * Returns whether a set has the form <code>{x \in S : P}</code>, and the facts put an element in
+   * it.
+   */
+  private boolean passesFilter(Object element, ContextualFormula set, int depth) {
+    if (set.opcode() != ToolGlobals.OPCODE_sso || isAction(set) || !tryConsumeStep(depth)) {
+      return false;
+    }
+    OpApplNode filter = (OpApplNode) set.node();
+    Context inner = set.context().cons(filter.getBdedQuantSymbolLists()[0][0], element);
+    return !filter.isBdedQuantATuple()[0]
+        && isMember(
+            element,
+            new ContextualFormula(filter.getBdedQuantBounds()[0], set.context()),
+            depth + 1)
+        && follows(new ContextualFormula(filter.getArgs()[0], inner), List.of(), depth + 1);
+  }
 
-private boolean isMember(Object element, ContextualFormula set, int depth) {
+  private boolean isMember(Object element, ContextualFormula set, int depth) {
     for (ContextualFormula fact : facts) {
       if (fact.opcode() == ToolGlobals.OPCODE_in
           && FormulaComparison.areEqual(element, comparison.element(fact.operands().getFirst()))
@@ -261,7 +290,8 @@ private boolean isMember(Object element, ContextualFormula set, int depth) {
     }
     ContextualFormula domain =
         element instanceof ArbitraryElement arbitrary ? arbitrary.domain : null;
-    if ((domain != null && comparison.areSame(domain, set)) || passesFilter(element, variables.unfolded(set), depth)) {
+    if ((domain != null && comparison.areSame(domain, set))
+        || passesFilter(element, variables.unfolded(set), depth)) {
       return true;
     }
     try {

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.behaviours;
 
-import tlc2.value.impl.OpValue;
 import dev.lockstep.tlc.engine.internal.ReachabilityWalk;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.scoping.OperatorClosure;
@@ -21,6 +20,7 @@ import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.OpValue;
 
 /** Decides syntactically which variables a formula mentions, assigns or leaves unchanged. */
 final class VariableUses {
@@ -42,8 +42,8 @@ final class VariableUses {
   }
 
   /**
-   * Returns the variables of a formula that only gives them values which the current state and the {@code known} primed variables
- * determine, and an empty list for any other formula.
+   * Returns the variables of a formula that only gives them values which the current state and the
+   * {@code known} primed variables determine, and an empty list for any other formula.
    */
   List<SymbolNode> assignedBy(ContextualFormula formula, Predicate<SymbolNode> known) {
     List<SymbolNode> found = new ArrayList<>();
@@ -62,27 +62,38 @@ final class VariableUses {
   }
 
   /** Returns true only if all primed variables of a formula are {@code known}. */
-boolean primesOnly(ContextualFormula formula, Predicate<SymbolNode> known) {
-if (formula.level(tool) < LevelConstants.ActionLevel) { return true; }
-ContextualFormula plain = unfolded(formula);
-return ++steps <= MAX_STEPS && switch (plain.opcode()) {
-case ToolGlobals.OPCODE_prime -> {
-SymbolNode variable = primedVariable(plain);
-yield variable != null && known.test(variable);
-}
-case ToolGlobals.OPCODE_unchanged, ToolGlobals.OPCODE_sa, ToolGlobals.OPCODE_aa, ToolGlobals.OPCODE_cdot -> false;
-default -> plain.node() instanceof OpApplNode use
-&& use.getBdedQuantSymbolLists() == null && use.getUnbdedQuantSymbols() == null
-&& (plain.opcode() > 0 || isStandardOperator(plain))
-&& plain.operands().stream().allMatch(operand -> primesOnly(operand, known));
-};
-}
+  boolean primesOnly(ContextualFormula formula, Predicate<SymbolNode> known) {
+    if (formula.level(tool) < LevelConstants.ActionLevel) {
+      return true;
+    }
+    ContextualFormula plain = unfolded(formula);
+    return ++steps <= MAX_STEPS
+        && switch (plain.opcode()) {
+          case ToolGlobals.OPCODE_prime -> {
+            SymbolNode variable = primedVariable(plain);
+            yield variable != null && known.test(variable);
+          }
+          case ToolGlobals.OPCODE_unchanged,
+              ToolGlobals.OPCODE_sa,
+              ToolGlobals.OPCODE_aa,
+              ToolGlobals.OPCODE_cdot ->
+              false;
+          default ->
+              plain.node() instanceof OpApplNode use
+                  && use.getBdedQuantSymbolLists() == null
+                  && use.getUnbdedQuantSymbols() == null
+                  && (plain.opcode() > 0 || isStandardOperator(plain))
+                  && plain.operands().stream().allMatch(operand -> primesOnly(operand, known));
+        };
+  }
 
-private boolean isStandardOperator(ContextualFormula formula) {
-return formula.meaning(tool) instanceof OpValue && ((OpApplNode) formula.node()).getOperator() instanceof OpDefNode definition && definition.getSource().isStandardModule();
-}
+  private boolean isStandardOperator(ContextualFormula formula) {
+    return formula.meaning(tool) instanceof OpValue
+        && ((OpApplNode) formula.node()).getOperator() instanceof OpDefNode definition
+        && definition.getSource().isStandardModule();
+  }
 
-/** Adds the variables of a nested tuple, and returns whether it has no other items. */
+  /** Adds the variables of a nested tuple, and returns whether it has no other items. */
   private boolean addVariables(ContextualFormula formula, List<SymbolNode> found) {
     SymbolNode variable = variable(formula);
     ContextualFormula tuple = unfolded(formula);
@@ -126,15 +137,22 @@ return formula.meaning(tool) instanceof OpValue && ((OpApplNode) formula.node())
     }
   }
 
-  /** Returns whether a set is built from constants, and from variables or their domains that no step changes. */
-boolean isFixed(ContextualFormula set) {
-ContextualFormula plain = unfolded(set);
-String operator = plain.opcode() > 0 || isStandardOperator(plain) ? ((OpApplNode) plain.node()).getOperator().getName().toString() : "";
-if (plain.constant(tool) != null) { return true; }
-else if (Set.of("..", "+", "-", "\\", "\\union", "\\intersect").contains(operator)) {
-return ++steps <= MAX_STEPS && plain.operands().stream().allMatch(this::isFixed);
-}
-boolean isDomain = plain.opcode() == ToolGlobals.OPCODE_domain || operator.equals("Len");
+  /**
+   * Returns whether a set is built from constants, and from variables or their domains that no step
+   * changes.
+   */
+  boolean isFixed(ContextualFormula set) {
+    ContextualFormula plain = unfolded(set);
+    String operator =
+        plain.opcode() > 0 || isStandardOperator(plain)
+            ? ((OpApplNode) plain.node()).getOperator().getName().toString()
+            : "";
+    if (plain.constant(tool) != null) {
+      return true;
+    } else if (Set.of("..", "+", "-", "\\", "\\union", "\\intersect").contains(operator)) {
+      return ++steps <= MAX_STEPS && plain.operands().stream().allMatch(this::isFixed);
+    }
+    boolean isDomain = plain.opcode() == ToolGlobals.OPCODE_domain || operator.equals("Len");
     SymbolNode variable = variable(isDomain ? plain.operands().getFirst() : plain);
     return variable != null && keeps(next(), variable, isDomain);
   }

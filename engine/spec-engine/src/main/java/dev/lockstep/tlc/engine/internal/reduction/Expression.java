@@ -99,7 +99,9 @@ final class Expression {
     this.operands = operands;
     this.location = location;
     this.constant = constant;
-    boolean asserts = (kind == Kind.OPERATOR && name.equals("Assert")) || (kind == Kind.UNKNOWN && name.equals("TLCSet"));
+    boolean asserts =
+        (kind == Kind.OPERATOR && name.equals("Assert"))
+            || (kind == Kind.UNKNOWN && name.equals("TLCSet"));
     boolean primes = kind == Kind.PRIME;
     for (Expression operand : operands) {
       asserts |= operand.hasAssertion;
@@ -148,8 +150,11 @@ final class Expression {
     return Objects.requireNonNull(constant);
   }
 
-  /** Returns whether this expression has an {@code Assert}, or a {@code TLCSet} whose register a postcondition may test. Both matter even if the value is not used. */
-boolean hasAssertion() {
+  /**
+   * Returns whether this expression has an {@code Assert}, or a {@code TLCSet} whose register a
+   * postcondition may test. Both matter even if the value is not used.
+   */
+  boolean hasAssertion() {
     return hasAssertion;
   }
 

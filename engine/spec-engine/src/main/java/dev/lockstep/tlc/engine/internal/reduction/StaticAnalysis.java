@@ -137,8 +137,9 @@ final class StaticAnalysis {
               + "whether a step counts for the fairness condition at %s may depend on it"
                   .formatted(line);
       case SUBSCRIPT -> hides + "%s has it in the subscript at %s".formatted(reader, line);
-      case FAILURE -> hides + "whether the expression at %s can be evaluated may depend on it".formatted(line);
-case OPERATOR ->
+      case FAILURE ->
+          hides + "whether the expression at %s can be evaluated may depend on it".formatted(line);
+      case OPERATOR ->
           "%s at %s may depend on more than the VIEW shows".formatted(doubt.name(), line);
     };
   }

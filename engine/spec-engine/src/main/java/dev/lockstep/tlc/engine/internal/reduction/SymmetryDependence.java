@@ -1,14 +1,14 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.reduction.Expression.Kind;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -80,10 +80,13 @@ final class SymmetryDependence {
       }
     }
     switch (expression.kind()) {
-      case APPLY -> visitAll(measuredChoice(expression, expression).orElse(expression).operands(), singletons);
-case AND, IMPLIES, OR -> {
-// In an action, TLC evaluates a disjunct even if an earlier one is true.
-boolean isGuarded = !expression.is(Kind.OR) || !(expression.hasPrime() || expression.hasAssertion());
+      case APPLY ->
+          visitAll(
+              measuredChoice(expression, expression).orElse(expression).operands(), singletons);
+      case AND, IMPLIES, OR -> {
+        // In an action, TLC evaluates a disjunct even if an earlier one is true.
+        boolean isGuarded =
+            !expression.is(Kind.OR) || !(expression.hasPrime() || expression.hasAssertion());
         List<Expression> known = singletons;
         for (Expression operand : expression.operands()) {
           visit(operand, known);
@@ -109,27 +112,40 @@ boolean isGuarded = !expression.is(Kind.OR) || !(expression.hasPrime() || expres
     }
   }
 
-  /** Returns the choice in a part of a selection such as {@code (CHOOSE m \in S : \A o \in S : m.term >= o.term).term}, which has the same value for all candidates. */
-private static Optional<Expression> measuredChoice(Expression selection, Expression part) {
-if (part.is(Kind.APPLY)) {
-return measuredChoice(selection, part.first()).or(() -> measuredChoice(selection, part.last()));
-} else if (!part.is(Kind.CHOOSE) || part.hasAssertion() || !part.last().is(Kind.FORALL) || part.last().boundNames().size() != 1) {
-return Optional.empty();
-}
-Expression name = part.first();
-Expression other = part.last().first();
-Expression test = part.last().last();
-if (!test.applies("\\leq", "\\geq") || !name.first().isSame(other.first())) { return Optional.empty(); }
-int side = test.first().contains(name) ? 0 : 1;
-Expression measure = test.operand(side);
-Expression bound = test.operand(1 - side);
-boolean isExtremum = !measure.contains(other) && !bound.contains(name)
-&& measure.matches(bound, new HashMap<>(Map.of(name, other)), /* ignoresPrimes= */ false)
-&& measure.matches(selection, new HashMap<>(Map.of(name, part)), /* ignoresPrimes= */ false);
-return isExtremum ? Optional.of(part) : Optional.empty();
-}
+  /**
+   * Returns the choice in a part of a selection such as {@code (CHOOSE m \in S : \A o \in S :
+   * m.term >= o.term).term}, which has the same value for all candidates.
+   */
+  private static Optional<Expression> measuredChoice(Expression selection, Expression part) {
+    if (part.is(Kind.APPLY)) {
+      return measuredChoice(selection, part.first())
+          .or(() -> measuredChoice(selection, part.last()));
+    } else if (!part.is(Kind.CHOOSE)
+        || part.hasAssertion()
+        || !part.last().is(Kind.FORALL)
+        || part.last().boundNames().size() != 1) {
+      return Optional.empty();
+    }
+    Expression name = part.first();
+    Expression other = part.last().first();
+    Expression test = part.last().last();
+    if (!test.applies("\\leq", "\\geq") || !name.first().isSame(other.first())) {
+      return Optional.empty();
+    }
+    int side = test.first().contains(name) ? 0 : 1;
+    Expression measure = test.operand(side);
+    Expression bound = test.operand(1 - side);
+    boolean isExtremum =
+        !measure.contains(other)
+            && !bound.contains(name)
+            && measure.matches(
+                bound, new HashMap<>(Map.of(name, other)), /* ignoresPrimes= */ false)
+            && measure.matches(
+                selection, new HashMap<>(Map.of(name, part)), /* ignoresPrimes= */ false);
+    return isExtremum ? Optional.of(part) : Optional.empty();
+  }
 
-private boolean isDoubtful(Expression expression, List<Expression> singletons) {
+  private boolean isDoubtful(Expression expression, List<Expression> singletons) {
     return switch (expression.kind()) {
       case CONSTANT -> !values.isInvariant(expression);
       case UNKNOWN -> !ModelFormulas.isLevel(expression);

@@ -1,14 +1,14 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Set;
 import dev.lockstep.tlc.engine.internal.reduction.Expression.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tla2sany.st.Location;
 
 /**
@@ -31,8 +31,8 @@ final class ViewDependence {
     /** A subscript may change in only one of two steps with the same visible effect. */
     SUBSCRIPT,
     /** The update of a hidden part may fail in only one of two states with the same view. */
-FAILURE,
-/** An operator may depend on more than its operands. */
+    FAILURE,
+    /** An operator may depend on more than its operands. */
     OPERATOR
   }
 
@@ -53,7 +53,7 @@ FAILURE,
 
   private final Map<Expression, List<Doubt>> failures = new HashMap<>();
 
-ViewDependence(ModelFormulas model) {
+  ViewDependence(ModelFormulas model) {
     this.model = model;
     this.visible = new VisibleParts(model);
     this.effects = new StepEffects(model, visible);
@@ -174,47 +174,72 @@ ViewDependence(ModelFormulas model) {
         };
   }
 
-  /** Returns the doubts about partial operators that are applied to hidden parts. An operator under a condition on hidden parts is trusted, because that is how sound specs avoid its failure. */
-private List<Doubt> ofFailures(Expression expression) {
-List<Doubt> doubts = failures.get(expression);
-if (doubts == null) {
-doubts = restated(ofPrecondition(expression).stream().filter(doubt -> doubt.cause() == Cause.READ).toList(), Cause.FAILURE, expression);
-boolean isConditional = Stream.of(Kind.IF, Kind.AND, Kind.OR, Kind.IMPLIES).anyMatch(expression::is);
-for (Expression operand : expression.operands()) {
-doubts = join(doubts, ofFailures(operand));
-if (isConditional && !of(operand).isEmpty()) { break; }
-// Only the first operand of an IF is a condition.
-isConditional &= !expression.is(Kind.IF);
-}
-failures.put(expression, doubts);
-}
-return doubts;
-}
+  /**
+   * Returns the doubts about partial operators that are applied to hidden parts. An operator under
+   * a condition on hidden parts is trusted, because that is how sound specs avoid its failure.
+   */
+  private List<Doubt> ofFailures(Expression expression) {
+    List<Doubt> doubts = failures.get(expression);
+    if (doubts == null) {
+      doubts =
+          restated(
+              ofPrecondition(expression).stream()
+                  .filter(doubt -> doubt.cause() == Cause.READ)
+                  .toList(),
+              Cause.FAILURE,
+              expression);
+      boolean isConditional =
+          Stream.of(Kind.IF, Kind.AND, Kind.OR, Kind.IMPLIES).anyMatch(expression::is);
+      for (Expression operand : expression.operands()) {
+        doubts = join(doubts, ofFailures(operand));
+        if (isConditional && !of(operand).isEmpty()) {
+          break;
+        }
+        // Only the first operand of an IF is a condition.
+        isConditional &= !expression.is(Kind.IF);
+      }
+      failures.put(expression, doubts);
+    }
+    return doubts;
+  }
 
-/** Returns the doubts about the operands that decide whether an operator has a value. */
-private List<Doubt> ofPrecondition(Expression use) {
-if (use.applies("\\div", "%") || (use.is(Kind.APPLY) && !use.last().is(Kind.BOUND) && of(use.first()).isEmpty())) {
-return of(use.last());
-} else if (use.applies("Head", "Tail") && !use.first().applies("Append")) {
-return read(use.first(), List.of(new Selector.Domain()));
-} else if (use.is(Kind.CHOOSE)) {
-// A choice with a universal condition is usually a maximum.
-return use.last().is(Kind.FORALL) ? List.of() : of(use);
-}
-return use.is(Kind.IF) && !isComplete(use) ? of(use.first()) : List.of();
-}
+  /** Returns the doubts about the operands that decide whether an operator has a value. */
+  private List<Doubt> ofPrecondition(Expression use) {
+    if (use.applies("\\div", "%")
+        || (use.is(Kind.APPLY) && !use.last().is(Kind.BOUND) && of(use.first()).isEmpty())) {
+      return of(use.last());
+    } else if (use.applies("Head", "Tail") && !use.first().applies("Append")) {
+      return read(use.first(), List.of(new Selector.Domain()));
+    } else if (use.is(Kind.CHOOSE)) {
+      // A choice with a universal condition is usually a maximum.
+      return use.last().is(Kind.FORALL) ? List.of() : of(use);
+    }
+    return use.is(Kind.IF) && !isComplete(use) ? of(use.first()) : List.of();
+  }
 
-/** Returns whether a conditional always has a branch, and all branches assign the same variables. */
-private static boolean isComplete(Expression formula) {
-return !formula.is(Kind.IF) || (formula.operands().size() == 3 && assignedBy(formula.operand(1)).equals(assignedBy(formula.last())) && isComplete(formula.operand(1)) && isComplete(formula.last()));
-}
+  /**
+   * Returns whether a conditional always has a branch, and all branches assign the same variables.
+   */
+  private static boolean isComplete(Expression formula) {
+    return !formula.is(Kind.IF)
+        || (formula.operands().size() == 3
+            && assignedBy(formula.operand(1)).equals(assignedBy(formula.last()))
+            && isComplete(formula.operand(1))
+            && isComplete(formula.last()));
+  }
 
-private static Set<String> assignedBy(Expression action) {
-return (action.is(Kind.IF) ? action.last() : action).flattened(Kind.AND).stream()
-.flatMap(part -> part.is(Kind.IF) ? assignedBy(part).stream() : Stream.ofNullable(part.assignedVariable())).collect(Collectors.toSet());
-}
+  private static Set<String> assignedBy(Expression action) {
+    return (action.is(Kind.IF) ? action.last() : action)
+        .flattened(Kind.AND).stream()
+            .flatMap(
+                part ->
+                    part.is(Kind.IF)
+                        ? assignedBy(part).stream()
+                        : Stream.ofNullable(part.assignedVariable()))
+            .collect(Collectors.toSet());
+  }
 
-/** Returns the doubts about whether the view determines a part of an expression's value. */
+  /** Returns the doubts about whether the view determines a part of an expression's value. */
   private List<Doubt> read(Expression expression, List<Selector> path) {
     // An assertion can fail in a part of the value that is not needed.
     int length = expression.hasAssertion() ? 0 : Math.min(path.size(), MAX_PATH_LENGTH);
@@ -279,14 +304,18 @@ return (action.is(Kind.IF) ? action.last() : action).flattened(Kind.AND).stream(
         effects.changesVisibly(formula.first(), formula.last()) ? List.of() : ofSubscript(formula));
   }
 
-  /** Examines an action under {@code ENABLED}. Its steps need not be those of the model, so {@link StepEffects} cannot show that the subscripts in it are harmless. */
-private List<Doubt> ofPossibleSteps(Expression action) {
-return action.subexpressions().stream()
-.filter(part -> part.is(Kind.ACTION_OR_STUTTERING) || part.is(Kind.CHANGING_ACTION))
-.map(this::ofSubscript).reduce(ofAction(action), ViewDependence::join);
-}
+  /**
+   * Examines an action under {@code ENABLED}. Its steps need not be those of the model, so {@link
+   * StepEffects} cannot show that the subscripts in it are harmless.
+   */
+  private List<Doubt> ofPossibleSteps(Expression action) {
+    return action.subexpressions().stream()
+        .filter(part -> part.is(Kind.ACTION_OR_STUTTERING) || part.is(Kind.CHANGING_ACTION))
+        .map(this::ofSubscript)
+        .reduce(ofAction(action), ViewDependence::join);
+  }
 
-private List<Doubt> ofSubscript(Expression formula) {
+  private List<Doubt> ofSubscript(Expression formula) {
     return restated(of(formula.last()), Cause.SUBSCRIPT, formula);
   }
 

@@ -106,8 +106,9 @@ final class VisibleParts {
       String key = base.operand(1).literal();
       if (key == null) {
         return;
-      } else if (overwritten.add(key) && base.first().variables().containsAll(base.last().variables())) {
-// Another variable would be lost if the key were not in the domain.
+      } else if (overwritten.add(key)
+          && base.first().variables().containsAll(base.last().variables())) {
+        // Another variable would be lost if the key were not in the domain.
         add(base.last(), indices);
       }
     }

@@ -1,6 +1,5 @@
 package dev.lockstep.tlc.engine.internal.symmetry;
 
-import util.Assert.TLCRuntimeException;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import dev.lockstep.value.TlaValue;
@@ -54,6 +53,7 @@ import tlc2.value.impl.SubsetValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.UserValue;
 import tlc2.value.impl.Value;
+import util.Assert.TLCRuntimeException;
 
 /**
  * Scans the formulas of a model for everything that can distinguish one atom (a string or a model
@@ -425,7 +425,7 @@ public final class FormulaDependencies {
     try {
       return Optional.of(values.fromTlc(value));
     } catch (IllegalArgumentException | TLCRuntimeException e) {
-// The value contains an infinite set.
+      // The value contains an infinite set.
       return Optional.empty();
     }
   }
