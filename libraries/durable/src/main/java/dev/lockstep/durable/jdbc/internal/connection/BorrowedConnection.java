@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import java.sql.PreparedStatement;
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -106,11 +107,14 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   public BorrowedConnection(
       Connection connection, DatabaseSetup setup, int limitMillis, Lender lender) {
-    this.connection = connection;
+this(connection, setup, limitMillis, lender, setup.dialect() == SqlDialect.SQLITE ? new SqliteSession(connection) : null);
+}
+
+BorrowedConnection(Connection connection, DatabaseSetup setup, int limitMillis, Lender lender, @Nullable SqliteSession sqlite) { this.connection = connection;
     this.setup = setup;
     this.limitMillis = limitMillis;
     this.lender = lender;
-    this.sqlite = setup.dialect() == SqlDialect.SQLITE ? new SqliteSession(connection) : null;
+    this.sqlite = sqlite;
   }
 
   /**
@@ -182,19 +186,18 @@ public final class BorrowedConnection implements AutoCloseable {
   /** Begins a transaction, unless the kind needs none. */
   public void begin(TransactionKind newKind) throws SQLException {
     kind = newKind;
-    if (kind == TransactionKind.STATEMENT) {
-      return;
-    }
-    if (sqlite == null) {
-      isolation = setup.dialect().isolate(connection, kind);
-      connection.setAutoCommit(false);
-    } else if (kind == TransactionKind.READ) {
-      sqlite.beginRead();
-    } else {
-      sqlite.beginWrite();
-    }
-    isInTransaction = true;
-  }
+    if (sqlite != null) { sqlite.begin(kind); } else if (kind != TransactionKind.STATEMENT) {
+isolation = setup.dialect().isolate(connection, kind);
+connection.setAutoCommit(false);
+}
+isInTransaction = kind != TransactionKind.STATEMENT;
+}
+
+/** Prepares a statement, or takes it from the cache, and passes it to {@code use}. */
+public <T> T withStatement(String sql, StatementCache.Use<T> use) throws SQLException {
+if (sqlite != null && !isJoined) { return sqlite.statements().use(sql, use); }
+try (PreparedStatement statement = connection.prepareStatement(sql)) { return use.apply(statement); }
+}
 
   public boolean isInTransaction() {
     return isInTransaction;

@@ -47,7 +47,7 @@ public final class ConnectionSource implements AutoCloseable {
    * Connections to SQLite that come from no pool. Closing the last one would copy the whole log
    * into the file.
    */
-  private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
+  private final Deque<SqliteSession> idle = new ConcurrentLinkedDeque<>();
 
   /**
    * Creates a source of connections.
@@ -99,17 +99,15 @@ public final class ConnectionSource implements AutoCloseable {
    * Borrows a connection that is in no transaction of the application. The caller must close it.
    */
   public BorrowedConnection borrow() throws SQLException {
-    Connection kept = idle.poll();
-    Connection connection = kept == null ? callers.freeConnection() : kept;
+    SqliteSession reused = idle.poll();
+Connection connection = reused == null ? callers.freeConnection() : reused.connection();
+SqliteSession kept = reused == null && connection.getClass().getName().startsWith("org.sqlite.jdbc4.") ? new SqliteSession(connection, /* isKept= */ true) : reused;
     AutoCloseable taken = connection;
     try {
       DatabaseSetup known = setup;
-      BorrowedConnection borrowed =
-          new BorrowedConnection(
-              connection,
-              known == null ? DatabaseSetup.assumed(SqlDialect.of(connection)) : known,
-              limitMillis,
-              this::release);
+      if (known == null) { known = DatabaseSetup.assumed(SqlDialect.of(connection)); }
+BorrowedConnection.Lender lender = (returned, isIntact) -> release(returned, isIntact ? kept : null);
+BorrowedConnection borrowed = kept == null ? new BorrowedConnection(connection, known, limitMillis, lender) : new BorrowedConnection(connection, known, limitMillis, lender, kept);
       taken = borrowed;
       borrowedConnections.add(borrowed);
       borrowed.prepare();
@@ -124,13 +122,10 @@ public final class ConnectionSource implements AutoCloseable {
     }
   }
 
-  private void release(BorrowedConnection borrowed, boolean isIntact) throws SQLException {
+  private void release(BorrowedConnection borrowed, @Nullable SqliteSession reusable) throws SQLException {
     borrowedConnections.remove(borrowed);
     Connection connection = borrowed.connection();
-    if (isIntact
-        && connection.getClass().getName().startsWith("org.sqlite.jdbc4.")
-        && idle.size() < MAX_IDLE_CONNECTIONS) {
-      idle.push(connection);
+    if (reusable != null && idle.size() < MAX_IDLE_CONNECTIONS) { idle.push(reusable);
       if (isClosed) {
         close();
       }
@@ -234,9 +229,7 @@ public final class ConnectionSource implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    for (Connection connection = idle.poll(); connection != null; connection = idle.poll()) {
-      try {
-        connection.close();
+    for (SqliteSession kept = idle.poll(); kept != null; kept = idle.poll()) { try { kept.connection().close();
       } catch (SQLException e) {
         // The connection has no transaction, so nothing is lost.
       }

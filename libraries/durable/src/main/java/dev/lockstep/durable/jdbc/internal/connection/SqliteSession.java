@@ -37,11 +37,28 @@ final class SqliteSession {
 
   private final Connection connection;
   private final List<String> restoringStatements = new ArrayList<>();
-  private boolean isOpen;
+  private final StatementCache statements;
+private final boolean isKept;
+private boolean hasWriteSettings;
+private boolean isOpen;
 
-  SqliteSession(Connection connection) {
-    this.connection = connection;
-  }
+SqliteSession(Connection connection) { this(connection, /* isKept= */ false); }
+
+/**
+ * Creates a session.
+ *
+ * @param isKept whether only the library will ever use the connection, so that its settings and statements can outlast a transaction
+ */
+SqliteSession(Connection connection, boolean isKept) {
+this.connection = connection;
+this.isKept = isKept;
+this.statements = new StatementCache(connection);
+}
+
+Connection connection() { return connection; }
+
+StatementCache statements() { return statements; }
+
 
   /**
    * Checks the version of SQLite, and turns on the write-ahead log, which is a lasting property of
@@ -74,14 +91,24 @@ final class SqliteSession {
         SqlDialect.SQLITE, null, null, false, false, null, true, List.copyOf(warnings));
   }
 
-  /** Begins a transaction that reads from one snapshot, and does not wait for the writer. */
-  void beginRead() throws SQLException {
-    execute("BEGIN");
-    isOpen = true;
-  }
+  /** Begins a transaction, unless the kind needs none. A writer waits for the write lock, and its commit is synced. */
+void begin(TransactionKind kind) throws SQLException {
+if (kind == TransactionKind.STATEMENT || kind == TransactionKind.READ) {
+restoreSettings();
+if (kind == TransactionKind.READ) { executeCached("BEGIN"); isOpen = true; }
+return;
+}
+if (!hasWriteSettings) { applyWriteSettings(); }
+isOpen = true;
+if (!isKept || kind == TransactionKind.STEP) {
+// The pool and the action must see that the connection is in a transaction.
+repeatWhileBusy(() -> connection.setAutoCommit(false));
+tryExecute("ROLLBACK");
+}
+repeatWhileBusy(() -> executeCached("BEGIN IMMEDIATE"));
+}
 
-  /** Waits for the write lock, and begins a transaction whose commit is synced. */
-  void beginWrite() throws SQLException {
+private void applyWriteSettings() throws SQLException {
     int synchronous = setting("synchronous");
     if (synchronous < SYNC_FULL) {
       // OFF is not restored, because a checkpoint without syncs can lose earlier commits.
@@ -94,21 +121,21 @@ final class SqliteSession {
     // SQLite's own wait tries only ten times a second, and would rarely get its turn beside a busy
     // process.
     restoringStatements.add("PRAGMA busy_timeout = " + setting("busy_timeout"));
-    execute("PRAGMA busy_timeout = 0");
-    isOpen = true;
-    repeatWhileBusy(() -> connection.setAutoCommit(false));
-    tryExecute("ROLLBACK");
-    repeatWhileBusy(() -> execute("BEGIN IMMEDIATE"));
+    execute("PRAGMA busy_timeout = 0"); hasWriteSettings = true;
   }
 
   /** Waits for the write lock in a transaction that the application has begun. */
   void lockForWriting() throws SQLException {
+if (tryExecute("BEGIN")) {
+execute("ROLLBACK");
+throw new SQLException("SQLite has already rolled back the transaction after an error", "25000");
+}
     repeatWhileBusy(() -> execute("DELETE FROM durable_schema WHERE FALSE"));
   }
 
   void commit() throws SQLException {
     if (connection.getAutoCommit()) {
-      execute("COMMIT");
+      executeCached("COMMIT");
     } else {
       try {
         connection.commit();
@@ -124,7 +151,7 @@ final class SqliteSession {
     isOpen = false;
   }
 
-  /** Rolls back any open transaction, and restores the settings. */
+  /** Rolls back any open transaction, and restores the settings unless the connection is kept. */
   void restore() throws SQLException {
     if (isOpen) {
       // After some errors, SQLite has already rolled back, unknown to the driver.
@@ -134,10 +161,19 @@ final class SqliteSession {
         connection.setAutoCommit(true);
       }
     }
-    for (String sql : restoringStatements) {
-      execute(sql);
-    }
-  }
+    isOpen = false;
+if (!isKept) { statements.clear(); restoreSettings(); }
+}
+
+private void restoreSettings() throws SQLException {
+hasWriteSettings = false;
+while (!restoringStatements.isEmpty()) { execute(restoringStatements.removeLast()); }
+}
+
+/** Runs a frequent statement. It must not be a pragma, because many pragmas take effect when they are compiled. */
+private void executeCached(String sql) throws SQLException {
+int unused = statements.use(sql, StatementCache::update);
+}
 
   private int setting(String name) throws SQLException {
     try (Statement statement = connection.createStatement();

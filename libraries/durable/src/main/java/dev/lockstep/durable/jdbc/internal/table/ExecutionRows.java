@@ -130,8 +130,7 @@ public record ExecutionRows(TableAccess tables) {
   }
 
   private Head head(String id, String sql, Object... arguments) throws SQLException {
-    try (PreparedStatement select = tables.prepare(sql, arguments);
-        ResultSet row = SqlDialect.firstRows(select)) {
+    return tables.query(sql, row -> {
       if (!row.next()) {
         return new Head(null, 0);
       }
@@ -177,8 +176,7 @@ public record ExecutionRows(TableAccess tables) {
               care,
               row.getLong(25),
               row.getLong(26)),
-          row.getLong(27));
-    }
+          row.getLong(27));}, arguments);
   }
 
   /**

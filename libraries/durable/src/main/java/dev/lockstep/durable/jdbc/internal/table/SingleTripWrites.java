@@ -188,10 +188,6 @@ public record SingleTripWrites(TableAccess tables) {
    */
   private OptionalLong executeReturningTime(String sql, @Nullable Object... arguments)
       throws SQLException {
-    try (PreparedStatement statement =
-            tables.prepare(sql + tables.dialect().synchronousCommitColumn(), arguments);
-        ResultSet rows = statement.executeQuery()) {
-      return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
-    }
+    return tables.query(sql + tables.dialect().synchronousCommitColumn(), rows -> rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty(), arguments);
   }
 }

@@ -132,8 +132,7 @@ public record StepRows(TableAccess tables) {
   private SortedMap<Integer, ProgramStep> steps(
       String sql, SortedSet<Integer> awaited, Object... arguments) throws SQLException {
     SortedMap<Integer, ProgramStep> steps = new TreeMap<>();
-    try (PreparedStatement select = tables.prepare(sql, arguments);
-        ResultSet rows = select.executeQuery()) {
+    return tables.query(sql, rows -> {
       while (rows.next()) {
         String name = rows.getString(2).toLowerCase(Locale.ROOT) + " " + rows.getString(3);
         steps.put(
@@ -150,8 +149,7 @@ public record StepRows(TableAccess tables) {
           awaited.add(rows.getInt(1));
         }
       }
-    }
-    return steps;
+    return steps;}, arguments);
   }
 
   void insertStep(String id, int i, Execution execution) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.table;
 
+import dev.lockstep.durable.jdbc.internal.connection.StatementCache;
 import dev.lockstep.durable.Value;
 import dev.lockstep.durable.jdbc.internal.connection.BorrowedConnection;
 import dev.lockstep.durable.jdbc.internal.connection.ChunkedUpload;
@@ -118,12 +119,7 @@ public final class TableAccess {
 
   /** Sets up a modifying transaction, and returns the database's current time. */
   public long time() throws SQLException {
-    try (PreparedStatement select =
-            prepare(changeSettings() + "SELECT " + now + synchronousCommitColumn());
-        ResultSet rows = SqlDialect.firstRows(select)) {
-      rows.next();
-      return rows.getLong(1);
-    }
+    return query(changeSettings() + "SELECT " + now + synchronousCommitColumn(), rows -> { rows.next(); return rows.getLong(1); });
   }
 
   /**
@@ -182,15 +178,15 @@ public final class TableAccess {
   /** Runs a query, and returns a mutable list with the result of {@code reader} for each row. */
   public <T> List<T> list(String sql, SqlWork<ResultSet, T> reader, Object... arguments)
       throws SQLException {
-    List<T> found = new ArrayList<>();
-    try (PreparedStatement select = prepare(sql, arguments);
-        ResultSet rows = select.executeQuery()) {
-      while (rows.next()) {
-        found.add(reader.apply(rows));
-      }
-    }
-    return found;
-  }
+    return query(sql, rows -> { List<T> found = new ArrayList<>(); while (rows.next()) { found.add(reader.apply(rows)); } return found; }, arguments);
+}
+
+/** Runs a query, which may follow PostgreSQL's settings, and passes its whole result to {@code reader}. */
+<T> T query(String sql, SqlWork<ResultSet, T> reader, @Nullable Object... arguments) throws SQLException {
+return withStatement(sql, select -> {
+try (ResultSet rows = dialect == SqlDialect.POSTGRESQL ? SqlDialect.firstRows(select) : select.executeQuery()) { return reader.apply(rows); }
+}, arguments);
+}
 
   void execute(List<String> statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -218,12 +214,10 @@ public final class TableAccess {
   }
 
   int update(String sql, @Nullable Object... arguments) throws SQLException {
-    try (PreparedStatement update = prepare(sql, arguments)) {
-      return update.executeUpdate();
-    }
+    return withStatement(sql, update -> dialect == SqlDialect.SQLITE ? StatementCache.update(update) : update.executeUpdate(), arguments);
   }
 
-  PreparedStatement prepare(String sql, @Nullable Object... arguments) throws SQLException {
+  private <T> T withStatement(String sql, StatementCache.Use<T> use, @Nullable Object... arguments) throws SQLException {
     ChunkedUpload.Sql sent = new ChunkedUpload.Sql(sql, Arrays.asList(arguments));
     if (dialect == SqlDialect.POSTGRESQL
         && !borrowed.isJoined()
@@ -234,7 +228,11 @@ public final class TableAccess {
       }
       sent = new ChunkedUpload(borrowed).uploadLongArguments(sent);
     }
-    PreparedStatement statement = connection.prepareStatement(qualified(sent.text()));
+    ChunkedUpload.Sql complete = sent;
+return borrowed.withStatement(qualified(sent.text()), statement -> use.apply(bind(statement, complete)));
+}
+
+private PreparedStatement bind(PreparedStatement statement, ChunkedUpload.Sql sent) throws SQLException {
     long length = 0;
     for (int i = 0; i < sent.arguments().size(); i++) {
       Object argument = sent.arguments().get(i);

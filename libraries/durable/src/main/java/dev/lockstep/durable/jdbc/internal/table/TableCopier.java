@@ -110,8 +110,7 @@ public record TableCopier(TableAccess source, TableAccess target, UnaryOperator<
 
   private Table table(String name, String key) throws SQLException {
     List<Column> columns = new ArrayList<>();
-    try (PreparedStatement select = target.prepare("SELECT * FROM " + name + " WHERE FALSE");
-        ResultSet none = select.executeQuery()) {
+    return target.query("SELECT * FROM " + name + " WHERE FALSE", none -> {
       ResultSetMetaData metadata = none.getMetaData();
       for (int i = 1; i <= metadata.getColumnCount(); i++) {
         String column = metadata.getColumnName(i).toLowerCase(Locale.ROOT);
@@ -120,10 +119,9 @@ public record TableCopier(TableAccess source, TableAccess target, UnaryOperator<
           columns.add(new Column(column, metadata.getColumnType(i)));
         }
       }
-    }
     String names = String.join(", ", columns.stream().map(Column::name).toList());
     String values = TableAccess.placeholders(columns.size());
     return new Table(
-        name, key, columns, "INSERT INTO %s (%s) VALUES (%s)".formatted(name, names, values));
+        name, key, columns, "INSERT INTO %s (%s) VALUES (%s)".formatted(name, names, values));});
   }
 }
