@@ -121,7 +121,10 @@ final class JdbcStore {
     return joined != null;
   }
 
-  JoinedChanges joinedChanges() {
+  /** Returns whether this store uses the caller's connection, but commits its changes itself. */
+boolean isBetweenTransactions() { return joined != null && joined.isBetweenTransactions(); }
+
+JoinedChanges joinedChanges() {
     return joinedChanges;
   }
 
@@ -568,8 +571,7 @@ final class JdbcStore {
               .formatted(SqlDialect.stateOf(e), e.getMessage()),
           e);
     }
-    if (isJoined()) {
-      return new DatabaseException(
+    if (isJoined() && !isBetweenTransactions()) { return new DatabaseException(
           "the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it"
               .formatted(SqlDialect.stateOf(e), e.getMessage()),
           e);

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc;
 
+import dev.lockstep.durable.jdbc.internal.connection.RollbackWatch;
 import dev.lockstep.durable.jdbc.internal.connection.BorrowedConnection;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import java.lang.reflect.InvocationHandler;
@@ -24,7 +25,7 @@ final class StepConnection implements InvocationHandler {
 
   private static final Set<String> ENDING_METHODS = Set.of("close", "commit", "abort");
 
-  private final Connection connection;
+  private final Connection connection; private final RollbackWatch watch;
 
   /**
    * The action's open statements on SQLite, where one that stays open would block the commit or
@@ -32,14 +33,14 @@ final class StepConnection implements InvocationHandler {
    */
   private final Deque<Statement> statements = new ConcurrentLinkedDeque<>();
 
-  private final boolean closesStatements;
+  private final boolean isSqlite;
 
   /** The call with which the action tried to end its transaction, or null if there was none. */
   private volatile @Nullable String forbiddenCall;
 
   private StepConnection(BorrowedConnection borrowed) {
-    this.connection = borrowed.connection();
-    this.closesStatements = borrowed.setup().dialect() == SqlDialect.SQLITE;
+    this.connection = borrowed.connection(); this.watch = new RollbackWatch(borrowed);
+    this.isSqlite = borrowed.setup().dialect() == SqlDialect.SQLITE;
   }
 
   /**
@@ -58,7 +59,7 @@ final class StepConnection implements InvocationHandler {
         borrowed.runAction(
             () -> {
               try {
-                return action.run(given);
+                return own.watch.run(() -> action.run(given));
               } finally {
                 for (Statement statement : own.statements) {
                   statement.close();
@@ -98,17 +99,15 @@ final class StepConnection implements InvocationHandler {
     if (name.equals("equals")) {
       return proxy == first;
     }
-    try {
-      Object result = method.invoke(connection, arguments);
-      if (closesStatements && result instanceof Statement statement) {
+    if (isSqlite && name.equals("unwrap") && Connection.class.equals(first)) { return proxy; }
+Object result = watch.invoke(connection, method, arguments, (Connection) proxy);
+      if (isSqlite && result instanceof Statement statement) {
         if (!statements.isEmpty() && statements.getLast().isClosed()) {
           statements.removeLast();
         }
         statements.add(statement);
       }
       return result;
-    } catch (InvocationTargetException e) {
-      throw e.getCause();
-    }
+    
   }
 }

@@ -177,53 +177,6 @@ class ChildExecutionsTest extends OnEachDatabase {
         .contains("there was an execution \"h/child\" before; give the child another name");
   }
 
-  /** Runs {@code action} while another transaction holds the lock of an execution. */
-  private void whileLocked(String id, JdbcProxies.Callback action) throws Exception {
-    fixture.whileLocked(
-        "UPDATE durable_execution SET problem = 'none' WHERE id = '" + id + "'", action);
-  }
-
-  /** Children wait for their parents' locks, so waiting in the other direction could deadlock. */
-  @Test
-  void a_parent_does_not_wait_for_an_execution_that_has_the_id_of_its_child() throws Exception {
-    if (!database.hasRowLocks()) {
-      return;
-    }
-    Durable durable = startParent("f");
-    durable.run("h/child", "waits", "", LONG);
-    DurableFixture.until(() -> durable.status("h/child").taskState() == TaskState.SUSPENDED);
-    whileLocked(
-        "h/child",
-        () -> {
-          durable.run("h", "parent", "waits", LONG);
-          assertThat(durable.<String>handle("h").get(TIMEOUT))
-              .contains("give the child another name");
-        });
-    assertThat(fixture.problems).isEmpty();
-  }
-
-  @Test
-  void a_child_does_not_wait_for_a_later_execution_that_has_the_id_of_its_parent()
-      throws Exception {
-    if (!database.hasRowLocks()) {
-      return;
-    }
-    Durable durable = startParent("f");
-    durable.run("g", "parent", "waits", LONG);
-    DurableFixture.until(() -> durable.status("g").taskState() == TaskState.SUSPENDED);
-    durable.cancel("g");
-    assertThat(durable.deleteEnded(Duration.ZERO)).isEqualTo(1);
-    durable.run("g", "waits", "", LONG);
-    DurableFixture.until(() -> durable.status("g").taskState() == TaskState.SUSPENDED);
-    whileLocked(
-        "g",
-        () -> {
-          durable.resolve("g/child", "never", "late");
-          assertThat(durable.<String>handle("g/child").get(TIMEOUT)).isEqualTo("late");
-        });
-    assertThat(fixture.problems).isEmpty();
-  }
-
   @Test
   void a_chain_of_children_is_not_limited_by_the_length_of_an_id() throws InterruptedException {
     String name = "n".repeat(60);

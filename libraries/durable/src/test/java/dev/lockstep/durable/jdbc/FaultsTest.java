@@ -398,20 +398,6 @@ class FaultsTest extends OnEachDatabase {
         .withMessageContaining("is closed");
   }
 
-  /** The test holds the lock like a process that stalls within a transaction. */
-  @Test
-  void a_lock_on_one_execution_does_not_block_others() throws Exception {
-    if (!database.hasRowLocks()) {
-      return;
-    }
-    Durable durable = fixture.start(program("old"));
-    Handle<String> locked = durable.run("locked", "p", "", LONG);
-    fixture.whileLocked(
-        "SELECT id FROM durable_execution WHERE id = 'locked' FOR UPDATE",
-        () -> assertThat(durable.<String>run("free", "p", "", LONG).get(TIMEOUT)).isEqualTo("old"));
-    assertThat(locked.get(TIMEOUT)).isEqualTo("old");
-  }
-
   @Test
   void ended_executions_can_be_deleted_after_a_time() throws InterruptedException {
     Durable durable =

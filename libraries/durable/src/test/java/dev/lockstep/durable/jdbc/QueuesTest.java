@@ -69,10 +69,9 @@ class QueuesTest extends OnEachDatabase {
   /** The worker that runs the cancelled execution learns of that only much later. */
   @Test
   void a_slot_is_freed_when_another_process_cancels_its_execution() throws InterruptedException {
-    if (database != Database.POSTGRESQL) {
-      return;
-    }
-    Duration never = Duration.ofHours(1);
+    boolean listens = database == Database.POSTGRESQL;
+Duration never = Duration.ofHours(1);
+Duration polling = listens ? never : Duration.ofMillis(20);
     DurableProgram<String, String> program =
         (context, input) ->
             context.run(
@@ -86,10 +85,10 @@ class QueuesTest extends OnEachDatabase {
                   return input;
                 });
     Durable worker =
-        fixture.start(fixture.running(program).queue("q", 1, "p").polling(never).lease(never));
+        fixture.start(fixture.running(program).queue("q", 1, "p").polling(polling).lease(never));
     Durable client =
         fixture.start(fixture.running(program).queue("q", 1, "p").polling(never).concurrency(0));
-    DurableFixture.until(() -> worker.isListening() && client.isListening());
+    DurableFixture.until(() -> worker.isListening() == listens && client.isListening() == listens);
     worker.run("first", "p", "", LONG);
     DurableFixture.until(() -> running.get() == 1);
     Handle<String> second = client.run("second", "p", "second", LONG);

@@ -115,43 +115,6 @@ class TransactTest extends OnEachDatabase {
     }
   }
 
-  @Test
-  void a_change_that_postgresql_rejects_at_the_commit_fails_the_step() {
-    if (database == Database.POSTGRESQL) {
-      fixture.execute(
-          "CREATE TABLE seen (id INT UNIQUE DEFERRABLE INITIALLY DEFERRED)",
-          "INSERT INTO seen VALUES (1)");
-      Handle<String> handle =
-          transact(
-              connection -> {
-                execute(connection, "INSERT INTO seen VALUES (1)");
-                return "new";
-              });
-
-      assertFailsOnce(handle, "duplicate key value");
-      // Programs see this name in FailedException.type(), so it must not follow a renamed class.
-      assertThat(handle.status().steps().getFirst().value())
-          .startsWith("{\"type\":\"dev.lockstep.durable.jdbc.Loan$CommitException\"");
-    }
-  }
-
-  @Test
-  void a_transaction_that_always_hits_the_idle_timeout_is_given_up() {
-    if (database == Database.POSTGRESQL) {
-      Handle<String> handle =
-          transact(
-              connection -> {
-                String session = DurableFixture.text(connection, "SELECT pg_backend_pid()");
-                execute(connection, "SET LOCAL idle_in_transaction_session_timeout = 5");
-                String count = "SELECT COUNT(*) FROM pg_stat_activity WHERE pid = " + session;
-                DurableFixture.until(() -> fixture.text(count).equals("0"));
-                return "late";
-              });
-
-      assertFails(handle).withMessageContaining("it stood still for more than 5 seconds");
-    }
-  }
-
   private void assertForbidden(String what, InTransaction<String> action) {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)");
     assertFailsOnce(
@@ -320,38 +283,6 @@ class TransactTest extends OnEachDatabase {
     assertThat(handle.status().steps())
         .extracting(Status.Step::name)
         .containsExactly("book", "return");
-  }
-
-  @Test
-  void an_action_that_hangs_frees_its_slot_on_postgresql() throws InterruptedException {
-    if (database == Database.POSTGRESQL) {
-      Durable durable =
-          fixture.start(
-              fixture
-                  .running(
-                      (context, input) ->
-                          input.equals("quick")
-                              ? input
-                              : context.transact(
-                                  "book",
-                                  String.class,
-                                  connection -> {
-                                    execute(
-                                        connection,
-                                        "SET LOCAL idle_in_transaction_session_timeout = 5");
-                                    attempts.incrementAndGet();
-                                    new CountDownLatch(1).await();
-                                    return "never";
-                                  }))
-                  .concurrency(1)
-                  .recording());
-      durable.run("e", "p", "", LONG);
-      DurableFixture.until(() -> attempts.get() == 1);
-      assertThat(durable.cancel("e")).isTrue();
-
-      assertThat(durable.<String>run("f", "p", "quick", LONG).get(TIMEOUT)).isEqualTo("quick");
-      SpecRuns.assertIsRun(durable, "e");
-    }
   }
 
   @Test

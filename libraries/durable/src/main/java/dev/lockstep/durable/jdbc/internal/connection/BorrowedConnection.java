@@ -94,7 +94,7 @@ public final class BorrowedConnection implements AutoCloseable {
   private int isolation = UNCHANGED;
 
   private boolean isInTransaction;
-  private boolean isJoined;
+  private boolean isJoined; private boolean isBetweenTransactions;
   private boolean isCommitted;
   private TransactionKind kind = TransactionKind.STATEMENT;
   private @Nullable String h2Session;
@@ -130,7 +130,16 @@ BorrowedConnection(Connection connection, DatabaseSetup setup, int limitMillis, 
     return joined;
   }
 
-  public boolean isJoined() {
+  /** Wraps a connection that the caller holds, but on which no transaction is open. */
+static BorrowedConnection betweenTransactions(Connection connection, DatabaseSetup setup) {
+BorrowedConnection held = joining(connection, setup, null, (borrowed, isIntact) -> {});
+held.isBetweenTransactions = true;
+return held;
+}
+
+public boolean isBetweenTransactions() { return isBetweenTransactions; }
+
+public boolean isJoined() {
     return isJoined;
   }
 
@@ -325,7 +334,7 @@ try (PreparedStatement statement = connection.prepareStatement(sql)) { return us
   }
 
   /**
-   * Fails an action that has caught an error with which SQLite rolled back the whole transaction.
+   * Fails an action that has replaced its transaction with another one.
    */
   private <T> T callInSameTransaction(Callable<T> action) throws Exception {
     SqlDialect.execute(connection, "SAVEPOINT lockstep_action");
@@ -333,11 +342,7 @@ try (PreparedStatement statement = connection.prepareStatement(sql)) { return us
     try {
       SqlDialect.execute(connection, "RELEASE lockstep_action");
     } catch (SQLException e) {
-      throw new SQLException(
-          "the step's transaction ended during the action. Do not send COMMIT or ROLLBACK, and do"
-              + " not catch errors after which SQLite rolls back, such as a full disk",
-          "2D000",
-          e);
+      throw RollbackWatch.endedException(e);
     }
     return result;
   }

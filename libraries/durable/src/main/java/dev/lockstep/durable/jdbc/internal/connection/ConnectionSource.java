@@ -69,8 +69,7 @@ public final class ConnectionSource implements AutoCloseable {
       found = DatabaseSetup.of(borrowed.connection());
       if (found.dialect() == SqlDialect.SQLITE) {
         sqliteFile =
-            SqlDialect.queryString(
-                borrowed.connection(), "SELECT file FROM pragma_database_list WHERE name = 'main'");
+            SqliteSession.fileOf(borrowed.connection());
       }
     }
     setup = found;
@@ -158,22 +157,18 @@ BorrowedConnection borrowed = kept == null ? new BorrowedConnection(connection, 
    * must close the result.
    */
   public @Nullable BorrowedConnection join() throws SQLException {
-    if (sqliteFile != null) {
-      // SQLite has one writer. These transactions are joined even though the data source does not
-      // share
-      // them, because a second connection would wait for its own thread.
-      RunningStep step = RUNNING_STEP.get();
-      boolean isInStep = step != null && step.file().equals(sqliteFile);
-      Connection held = isInStep ? step.borrowed().connection() : callers.springConnection();
-      if (held != null) {
-        return BorrowedConnection.joining(
-            held,
-            setup(),
-            isInStep ? step.borrowed().execution() : null,
-            (borrowed, isIntact) -> {});
-      }
-    }
-    Connection shared = callers.sharedConnection();
+    String file = sqliteFile;
+if (file != null) {
+// SQLite has one writer. These connections are used even if the data source does not share
+// them, because a second connection would wait for its own thread.
+RunningStep step = RUNNING_STEP.get();
+if (step != null && step.file().equals(file)) {
+return BorrowedConnection.joining(step.borrowed().connection(), setup(), step.borrowed().execution(), (borrowed, isIntact) -> {});
+}
+BorrowedConnection bound = callers.springConnection(file, setup());
+if (bound != null) { return bound; }
+}
+Connection shared = callers.sharedConnection();
     return shared == null
         ? null
         : BorrowedConnection.joining(shared, setup(), null, (borrowed, isIntact) -> shared.close());
@@ -187,6 +182,15 @@ BorrowedConnection borrowed = kept == null ? new BorrowedConnection(connection, 
       BorrowedConnection joined, TransactionKind kind, BorrowedConnection.Work<T> work)
       throws SQLException {
     Connection connection = joined.connection();
+if (joined.isBetweenTransactions()) {
+try (BorrowedConnection own = new BorrowedConnection(connection, setup(), limitMillis, (borrowed, isIntact) -> {})) {
+own.prepare();
+own.begin(kind);
+T result = work.apply(own);
+own.commit();
+return result;
+}
+}
     if (kind == TransactionKind.WRITE) {
       callers.beforeChange(connection);
       if (sqliteFile != null) {

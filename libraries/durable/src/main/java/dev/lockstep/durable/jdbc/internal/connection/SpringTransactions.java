@@ -1,5 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import java.util.ArrayList;
+import java.util.stream.Stream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -27,7 +29,7 @@ final class SpringTransactions {
     /** The transaction has ended, and Spring is calling its listeners. */
     COMPLETED,
     /**
-     * The connection is bound but will not be committed, as with the propagation {@code SUPPORTS}.
+     * The connection is bound but may never be committed, as with the propagation {@code SUPPORTS}.
      */
     UNMANAGED
   }
@@ -69,16 +71,15 @@ final class SpringTransactions {
     return null;
   }
 
-  /** Returns the connection that Spring has bound to this thread for a data source, or null. */
-  @SuppressWarnings("ReferenceEquality") // A minimal proxy of a data source may lack hashCode.
-  @Nullable Connection boundConnection(DataSource database) throws SQLException {
-    try {
-      for (Map.Entry<?, ?> resource : ((Map<?, ?>) resources.invoke(null)).entrySet()) {
-        if (resource.getKey() == database) {
-          return connectionOf(resource.getValue());
-        }
-      }
-      return null;
+  /** Returns the connections that Spring has bound to this thread. */
+List<Connection> boundConnections() throws SQLException {
+try {
+List<Connection> bound = new ArrayList<>();
+for (Object holder : holders()) {
+Connection connection = connectionOf(holder);
+if (connection != null) { bound.add(connection); }
+}
+return bound;
     } catch (ReflectiveOperationException e) {
       throw failure(e);
     }
@@ -93,17 +94,13 @@ final class SpringTransactions {
 
   Binding bindingOf(Connection connection) throws SQLException {
     try {
-      for (Object holder : List.copyOf(((Map<?, ?>) resources.invoke(null)).values())) {
+      for (Object holder : holders()) {
         Connection bound = connectionOf(holder);
         if (bound != null && CallerTransactions.isSameSession(bound, connection)) {
-          // The managers for JPA and Hibernate set neither of these flags.
-          if (!(Boolean) isTransactionActive.invoke(holder)
-              && (Boolean) holderType.getMethod("isSynchronizedWithTransaction").invoke(holder)) {
-            return Binding.UNMANAGED;
-          }
-          return ask("isActualTransactionActive") && !ask("isSynchronizationActive")
-              ? Binding.COMPLETED
-              : Binding.ACTIVE;
+          if (!isManaged(holder)) { return Binding.UNMANAGED; }
+if (!hasTransactionEnded()) { return Binding.ACTIVE; }
+// With several transaction managers, Spring does not say whose transaction has ended.
+return countManaged() == 1 ? Binding.COMPLETED : Binding.UNMANAGED;
         }
       }
       return Binding.NONE;
@@ -112,8 +109,41 @@ final class SpringTransactions {
     }
   }
 
-  /**
-   * Makes sure that a change from an {@code afterCommit} callback is committed. In such a callback,
+  private List<?> holders() throws ReflectiveOperationException {
+return ((Map<?, ?>) resources.invoke(null)).values().stream().filter(holderType::isInstance).toList();
+}
+
+private boolean isManaged(Object holder) throws ReflectiveOperationException {
+// The managers for JPA and Hibernate set neither of these flags.
+return (Boolean) isTransactionActive.invoke(holder) || !(Boolean) holderType.getMethod("isSynchronizedWithTransaction").invoke(holder);
+}
+
+private int countManaged() throws ReflectiveOperationException {
+int count = 0;
+for (Object holder : holders()) { count += isManaged(holder) ? 1 : 0; }
+return count;
+}
+
+private boolean hasTransactionEnded() throws ReflectiveOperationException {
+return ask("isSynchronizationActive") ? isInAfterCommit() : ask("isActualTransactionActive");
+}
+
+/**
+ * Returns whether this is certainly an {@code afterCommit} callback of the current transaction. Only the stack shows that. If the callback has begun a new transaction, Spring has suspended the callback's listener.
+ */
+private boolean isInAfterCommit() throws ReflectiveOperationException {
+List<?> listeners = (List<?>) manager.getMethod("getSynchronizations").invoke(null);
+if (listeners.isEmpty()) { return false; }
+List<StackWalker.StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(Stream::toList);
+for (int i = 1; i < frames.size(); i++) {
+if (frames.get(i).getClassName().startsWith("org.springframework.transaction.")) {
+return frames.get(i).getMethodName().equals("invokeAfterCommit") && listeners.stream().anyMatch(frames.get(i - 1).getDeclaringClass()::isInstance);
+}
+}
+return false;
+}
+
+/** Makes sure that a change is committed if an {@code afterCommit} callback makes it through a method with the propagation {@code REQUIRED}. In such a method,
    * Spring still reports an active transaction, but no commit follows. A listener that is
    * registered so late misses {@code afterCommit} and gets only {@code afterCompletion}.
    */

@@ -126,14 +126,25 @@ private void applyWriteSettings() throws SQLException {
 
   /** Waits for the write lock in a transaction that the application has begun. */
   void lockForWriting() throws SQLException {
-if (tryExecute("BEGIN")) {
+if (beginIfNone()) {
 execute("ROLLBACK");
 throw new SQLException("SQLite has already rolled back the transaction after an error", "25000");
 }
     repeatWhileBusy(() -> execute("DELETE FROM durable_schema WHERE FALSE"));
   }
 
-  void commit() throws SQLException {
+  /** Begins a transaction, or returns false if one is open. The driver does not know whether one is. */
+boolean beginIfNone() { return tryExecute("BEGIN"); }
+
+/** Returns the path of the main file of a connection to SQLite. */
+static @Nullable String fileOf(Connection connection) throws SQLException {
+// Unlike a query, the pragma takes no snapshot, which could make a later write fail.
+try (Statement statement = connection.createStatement(); ResultSet main = statement.executeQuery("PRAGMA database_list")) {
+return main.next() ? main.getString("file") : null;
+}
+}
+
+void commit() throws SQLException {
     if (connection.getAutoCommit()) {
       executeCached("COMMIT");
     } else {
@@ -142,7 +153,7 @@ throw new SQLException("SQLite has already rolled back the transaction after an 
       } catch (SQLException e) {
         // The driver begins the next transaction at once. With transaction_mode=IMMEDIATE, that
         // can fail after the commit has succeeded, in which case no transaction is open.
-        if (!isBusy(e) || !tryExecute("BEGIN")) {
+        if (!isBusy(e) || !beginIfNone()) {
           throw e;
         }
       }
