@@ -571,11 +571,11 @@ JoinedChanges joinedChanges() {
               .formatted(SqlDialect.stateOf(e), e.getMessage()),
           e);
     }
-    if (isJoined() && !isBetweenTransactions()) { return new DatabaseException(
-          "the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it"
-              .formatted(SqlDialect.stateOf(e), e.getMessage()),
-          e);
-    }
+    if (isJoined() && !isBetweenTransactions()) {
+String prevention = dialect() == SqlDialect.SQLITE && SqlDialect.isConflict(e) ? ". To prevent this, write before you read, or add transaction_mode=IMMEDIATE to the URL of a pool with auto-commit on" : "";
+return new DatabaseException(
+"the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it%s"
+.formatted(SqlDialect.stateOf(e), e.getMessage(), prevention), e); }
     if (SqlDialect.isShortage(e)) {
       return new DatabaseException(
           "the database failed, SQL state %s: %s. Check its disk, memory and connections, then repeat the call"

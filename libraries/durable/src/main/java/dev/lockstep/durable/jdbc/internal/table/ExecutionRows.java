@@ -201,15 +201,15 @@ public record ExecutionRows(TableAccess tables) {
     values.add(row.origin().startedAt());
     values.addAll(mutableValues(row));
     String placeholders = TableAccess.placeholders(values.size());
-    values.add(row.id());
-    boolean isNew =
+    String source = "VALUES (" + placeholders + ")";
+// For a query on the same table, SQLite would create a temporary table.
+if (tables.dialect() != SqlDialect.SQLITE) { source = "SELECT " + placeholders + UNLESS_TAKEN; values.add(row.id()); }
+boolean isNew =
         tables.insertIfAbsent(
             "INSERT INTO durable_execution (id, program, program_version, input, recorded,"
                 + " queue, parent, parent_step, parent_started_at, fork_of, deadline, started_at, "
                 + String.join(", ", MUTABLE_COLUMNS)
-                + ") SELECT "
-                + placeholders
-                + UNLESS_TAKEN,
+                + ") " + source,
             values.toArray());
     if (!isNew) {
       return false;

@@ -25,8 +25,7 @@ public record SingleTripWrites(TableAccess tables) {
    * same id. The parameters are the id, the revision, the start time and the worker.
    */
   private static final String IF_UNCHANGED =
-      " WHERE e.id = ? AND e.revisions = ? AND e.started_at = ? AND e.worker = ? AND e.deadline >"
-          + " t.at";
+      " WHERE e.id = ? AND e.revisions = ? AND e.started_at = ? AND e.worker = ? AND e.deadline > at";
 
   /**
    * Inserts an execution that has just started.
@@ -35,7 +34,12 @@ public record SingleTripWrites(TableAccess tables) {
    * @return the database's current time, or empty if the id is taken
    */
   public OptionalLong insertNow(StoredExecution row) throws SQLException {
-    Execution execution = row.execution();
+    if (tables.dialect() == SqlDialect.SQLITE) {
+// For the statement below, SQLite would create two temporary tables.
+long time = tables.time();
+return tables.executions().insert(row.withAbsoluteTimes(time)) ? OptionalLong.of(time) : OptionalLong.empty();
+}
+Execution execution = row.execution();
     StoredExecution.Bookkeeping care = row.care();
     String lease = care.leaseUntil() == 0 ? "?" : "? + t.at";
     return executeReturningTime(
@@ -151,12 +155,10 @@ public record SingleTripWrites(TableAccess tables) {
   private OptionalLong appendUnderLock(
       StoredExecution known, long after, int i, StepName name, PromiseState state, Value value)
       throws SQLException {
-    List<Long> time =
+    // A subquery for the time would make SQLite create a temporary table.
+List<Long> time =
         tables.list(
-            "SELECT t.at FROM durable_execution e, (SELECT MAX("
-                + tables.now()
-                + ", ?) AS at) t"
-                + IF_UNCHANGED,
+            "SELECT MAX(" + tables.now() + ", ?) AS at FROM durable_execution e" + IF_UNCHANGED,
             row -> row.getLong(1),
             after,
             known.id(),
