@@ -96,8 +96,10 @@ public final class Handle<R> {
     if (seen != null && seen.execution().promise().isSettled()) {
       return Optional.of(seen.execution().promise());
     }
-    if (transaction.isBetweenTransactions()) { return Optional.empty(); }
-boolean blocksExecution = transaction.dialect() == SqlDialect.SQLITE;
+    if (transaction.isBetweenTransactions()) {
+      return Optional.empty();
+    }
+    boolean blocksExecution = transaction.dialect() == SqlDialect.SQLITE;
     if (!blocksExecution && seen != null) {
       StoredExecution committed = durable.store().findState(id);
       blocksExecution = committed == null || committed.revision() < seen.revision();

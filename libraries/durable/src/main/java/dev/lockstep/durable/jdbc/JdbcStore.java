@@ -122,9 +122,11 @@ final class JdbcStore {
   }
 
   /** Returns whether this store uses the caller's connection, but commits its changes itself. */
-boolean isBetweenTransactions() { return joined != null && joined.isBetweenTransactions(); }
+  boolean isBetweenTransactions() {
+    return joined != null && joined.isBetweenTransactions();
+  }
 
-JoinedChanges joinedChanges() {
+  JoinedChanges joinedChanges() {
     return joinedChanges;
   }
 
@@ -572,10 +574,16 @@ JoinedChanges joinedChanges() {
           e);
     }
     if (isJoined() && !isBetweenTransactions()) {
-String prevention = dialect() == SqlDialect.SQLITE && SqlDialect.isConflict(e) ? ". To prevent this, write before you read, or add transaction_mode=IMMEDIATE to the URL of a pool with auto-commit on" : "";
-return new DatabaseException(
-"the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it%s"
-.formatted(SqlDialect.stateOf(e), e.getMessage(), prevention), e); }
+      String prevention =
+          dialect() == SqlDialect.SQLITE && SqlDialect.isConflict(e)
+              ? ". To prevent this, write before you read, or add transaction_mode=IMMEDIATE to the"
+                    + " URL of a pool with auto-commit on"
+              : "";
+      return new DatabaseException(
+          "the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it%s"
+              .formatted(SqlDialect.stateOf(e), e.getMessage(), prevention),
+          e);
+    }
     if (SqlDialect.isShortage(e)) {
       return new DatabaseException(
           "the database failed, SQL state %s: %s. Check its disk, memory and connections, then repeat the call"

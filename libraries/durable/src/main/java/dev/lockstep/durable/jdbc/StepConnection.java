@@ -1,10 +1,9 @@
 package dev.lockstep.durable.jdbc;
 
-import dev.lockstep.durable.jdbc.internal.connection.RollbackWatch;
 import dev.lockstep.durable.jdbc.internal.connection.BorrowedConnection;
+import dev.lockstep.durable.jdbc.internal.connection.RollbackWatch;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -25,7 +24,8 @@ final class StepConnection implements InvocationHandler {
 
   private static final Set<String> ENDING_METHODS = Set.of("close", "commit", "abort");
 
-  private final Connection connection; private final RollbackWatch watch;
+  private final Connection connection;
+  private final RollbackWatch watch;
 
   /**
    * The action's open statements on SQLite, where one that stays open would block the commit or
@@ -39,7 +39,8 @@ final class StepConnection implements InvocationHandler {
   private volatile @Nullable String forbiddenCall;
 
   private StepConnection(BorrowedConnection borrowed) {
-    this.connection = borrowed.connection(); this.watch = new RollbackWatch(borrowed);
+    this.connection = borrowed.connection();
+    this.watch = new RollbackWatch(borrowed);
     this.isSqlite = borrowed.setup().dialect() == SqlDialect.SQLITE;
   }
 
@@ -99,15 +100,16 @@ final class StepConnection implements InvocationHandler {
     if (name.equals("equals")) {
       return proxy == first;
     }
-    if (isSqlite && name.equals("unwrap") && Connection.class.equals(first)) { return proxy; }
-Object result = watch.invoke(connection, method, arguments, (Connection) proxy);
-      if (isSqlite && result instanceof Statement statement) {
-        if (!statements.isEmpty() && statements.getLast().isClosed()) {
-          statements.removeLast();
-        }
-        statements.add(statement);
+    if (isSqlite && name.equals("unwrap") && Connection.class.equals(first)) {
+      return proxy;
+    }
+    Object result = watch.invoke(connection, method, arguments, (Connection) proxy);
+    if (isSqlite && result instanceof Statement statement) {
+      if (!statements.isEmpty() && statements.getLast().isClosed()) {
+        statements.removeLast();
       }
-      return result;
-    
+      statements.add(statement);
+    }
+    return result;
   }
 }

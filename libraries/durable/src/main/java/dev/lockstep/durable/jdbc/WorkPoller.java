@@ -1,8 +1,8 @@
 package dev.lockstep.durable.jdbc;
 
-import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import dev.lockstep.durable.TaskState;
 import dev.lockstep.durable.jdbc.internal.CountingSignal;
+import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,10 +26,13 @@ final class WorkPoller {
   /** The default polling interval while this process receives notifications. */
   private static final Duration INTERVAL_WHILE_LISTENING = Duration.ofSeconds(5);
 
-  /** The time that a renewal of leases may need to get SQLite's write lock after another writer has released it. */
-private static final Duration RENEWAL_GRACE = Duration.ofMillis(250);
+  /**
+   * The time that a renewal of leases may need to get SQLite's write lock after another writer has
+   * released it.
+   */
+  private static final Duration RENEWAL_GRACE = Duration.ofMillis(250);
 
-private final Worker worker;
+  private final Worker worker;
   private final ExecutionClaimer claims;
   private final JdbcStore store;
   private final DurableBuilder settings;
@@ -142,8 +145,12 @@ private final Worker worker;
     }
     // If a slot has become free since then, the query did not fetch an execution for it.
     boolean mayHaveMore = free == 0 && slots.availablePermits() > 0;
-    if (store.dialect() == SqlDialect.SQLITE && due.stream().anyMatch(each -> each.state() == TaskState.ACQUIRED && each.inMillis() <= 0)) { awaitBlockedRenewals(); }
-for (ExecutionQueries.DueExecution execution : due) {
+    if (store.dialect() == SqlDialect.SQLITE
+        && due.stream()
+            .anyMatch(each -> each.state() == TaskState.ACQUIRED && each.inMillis() <= 0)) {
+      awaitBlockedRenewals();
+    }
+    for (ExecutionQueries.DueExecution execution : due) {
       switch (execution.state()) {
         case PENDING -> {
           if (execution.inMillis() > 0) {
@@ -169,13 +176,16 @@ for (ExecutionQueries.DueExecution execution : due) {
     }
   }
 
-  /** Lets live workers renew their leases first. On SQLite, any long transaction keeps them from doing so in time. */
-private void awaitBlockedRenewals() {
-boolean unused = store.alter(tables -> true);
-closing.sleepUnlessSent(RENEWAL_GRACE);
-}
+  /**
+   * Lets live workers renew their leases first. On SQLite, any long transaction keeps them from
+   * doing so in time.
+   */
+  private void awaitBlockedRenewals() {
+    boolean unused = store.alter(tables -> true);
+    closing.sleepUnlessSent(RENEWAL_GRACE);
+  }
 
-/** Runs the checks that scan all waiting executions, which are too expensive for every poll. */
+  /** Runs the checks that scan all waiting executions, which are too expensive for every poll. */
   private void scanAll() {
     for (String id : store.read(tables -> new ExecutionQueries(tables).overdue())) {
       boolean unused = claims.expireAndClaim(id);

@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.util.concurrent.CompletableFuture;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -292,10 +292,12 @@ class CallerTransactionsTest extends OnEachDatabase {
     assertThat(ids(durable)).containsExactly("kept", "outside");
   }
 
-  @ParameterizedTest @ValueSource(booleans = {true, false})
-void a_plain_pool_joins_only_on_sqlite_where_the_call_would_wait_for_its_caller(boolean isSamePool) {
-DataSource pool = pool("READ_COMMITTED", false);
-Durable durable = start(isSamePool ? pool : fixture.pool);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_plain_pool_joins_only_on_sqlite_where_the_call_would_wait_for_its_caller(
+      boolean isSamePool) {
+    DataSource pool = pool("READ_COMMITTED", false);
+    Durable durable = start(isSamePool ? pool : fixture.pool);
     transactions(pool)
         .executeWithoutResult(
             transaction -> {
@@ -308,82 +310,128 @@ Durable durable = start(isSamePool ? pool : fixture.pool);
     assertThat(ids(durable)).hasSize(database == Database.SQLITE ? 0 : 1);
   }
 
-private static void afterCommit(Runnable callback) {
-TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-@Override public void afterCommit() { callback.run(); }
-});
-}
+  private static void afterCommit(Runnable callback) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            callback.run();
+          }
+        });
+  }
 
-private static void afterCompletion(Runnable callback) {
-TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-@Override public void afterCompletion(int status) { callback.run(); }
-});
-}
+  private static void afterCompletion(Runnable callback) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCompletion(int status) {
+            callback.run();
+          }
+        });
+  }
 
-private static void rolledBack(DataSource pool, int propagation, Runnable calls) {
-TransactionTemplate template = transactions(pool);
-template.setPropagationBehavior(propagation);
-template.executeWithoutResult(transaction -> { calls.run(); transaction.setRollbackOnly(); });
-}
+  private static void rolledBack(DataSource pool, int propagation, Runnable calls) {
+    TransactionTemplate template = transactions(pool);
+    template.setPropagationBehavior(propagation);
+    template.executeWithoutResult(
+        transaction -> {
+          calls.run();
+          transaction.setRollbackOnly();
+        });
+  }
 
-/** Spring would only log the failure of a later commit. */
-@Test
-void a_call_from_after_commit_is_committed_before_it_returns() {
-DataSource pool = pool("READ_COMMITTED", true);
-Durable durable = start(new TransactionAwareDataSourceProxy(pool));
-transactions(pool).executeWithoutResult(transaction -> afterCommit(() -> {
-rolledBack(pool, TransactionDefinition.PROPAGATION_REQUIRES_NEW, () -> { afterCommit(() -> {}); durable.run("undone", "p", "x", LONG); });
-durable.run("e", "p", "x", LONG);
-assertThat(fixture.text("SELECT COUNT(*) FROM durable_execution")).isEqualTo("1");
-transactions(pool).executeWithoutResult(same -> durable.run("required", "p", "x", LONG));
-}));
+  /** Spring would only log the failure of a later commit. */
+  @Test
+  void a_call_from_after_commit_is_committed_before_it_returns() {
+    DataSource pool = pool("READ_COMMITTED", true);
+    Durable durable = start(new TransactionAwareDataSourceProxy(pool));
+    transactions(pool)
+        .executeWithoutResult(
+            transaction ->
+                afterCommit(
+                    () -> {
+                      rolledBack(
+                          pool,
+                          TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+                          () -> {
+                            afterCommit(() -> {});
+                            durable.run("undone", "p", "x", LONG);
+                          });
+                      durable.run("e", "p", "x", LONG);
+                      assertThat(fixture.text("SELECT COUNT(*) FROM durable_execution"))
+                          .isEqualTo("1");
+                      transactions(pool)
+                          .executeWithoutResult(same -> durable.run("required", "p", "x", LONG));
+                    }));
 
-assertThat(ids(durable)).containsExactly("e", "required");
-}
+    assertThat(ids(durable)).containsExactly("e", "required");
+  }
 
-@Test
-void the_end_of_a_transaction_on_another_database_does_not_commit_this_one() {
-DataSource pool = pool("READ_COMMITTED", true);
-DataSource other = fixture.hikari("jdbc:h2:mem:", config -> {});
-Durable durable = start(new TransactionAwareDataSourceProxy(pool));
-rolledBack(pool, TransactionDefinition.PROPAGATION_REQUIRED, () -> {
-new JdbcTemplate(pool).update("UPDATE account SET balance = 1");
-transactions(other).executeWithoutResult(transaction -> { afterCommit(() -> ids(durable)); afterCompletion(() -> ids(durable)); });
-});
+  @Test
+  void the_end_of_a_transaction_on_another_database_does_not_commit_this_one() {
+    DataSource pool = pool("READ_COMMITTED", true);
+    DataSource other = fixture.hikari("jdbc:h2:mem:", config -> {});
+    Durable durable = start(new TransactionAwareDataSourceProxy(pool));
+    rolledBack(
+        pool,
+        TransactionDefinition.PROPAGATION_REQUIRED,
+        () -> {
+          new JdbcTemplate(pool).update("UPDATE account SET balance = 1");
+          transactions(other)
+              .executeWithoutResult(
+                  transaction -> {
+                    afterCommit(() -> ids(durable));
+                    afterCompletion(() -> ids(durable));
+                  });
+        });
 
-assertThat(balance()).isEqualTo("0");
-}
+    assertThat(balance()).isEqualTo("0");
+  }
 
-@Test
-void calls_follow_new_nested_and_read_only_transactions() {
-DataSource lazy = new LazyConnectionDataSourceProxy(pool("READ_COMMITTED", true));
-Durable durable = start(new TransactionAwareDataSourceProxy(lazy));
-TransactionTemplate separate = transactions(lazy);
-separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-rolledBack(lazy, TransactionDefinition.PROPAGATION_REQUIRED, () -> {
-separate.executeWithoutResult(inner -> durable.run("inner", "p", "x", LONG));
-durable.run("undone", "p", "x", LONG);
-});
-transactions(lazy).executeWithoutResult(outer -> {
-durable.run("outer", "p", "x", LONG);
-rolledBack(lazy, TransactionDefinition.PROPAGATION_NESTED, () -> durable.run("nested", "p", "x", LONG));
-});
+  @Test
+  void calls_follow_new_nested_and_read_only_transactions() {
+    DataSource lazy = new LazyConnectionDataSourceProxy(pool("READ_COMMITTED", true));
+    Durable durable = start(new TransactionAwareDataSourceProxy(lazy));
+    TransactionTemplate separate = transactions(lazy);
+    separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    rolledBack(
+        lazy,
+        TransactionDefinition.PROPAGATION_REQUIRED,
+        () -> {
+          separate.executeWithoutResult(inner -> durable.run("inner", "p", "x", LONG));
+          durable.run("undone", "p", "x", LONG);
+        });
+    transactions(lazy)
+        .executeWithoutResult(
+            outer -> {
+              durable.run("outer", "p", "x", LONG);
+              rolledBack(
+                  lazy,
+                  TransactionDefinition.PROPAGATION_NESTED,
+                  () -> durable.run("nested", "p", "x", LONG));
+            });
 
-separate.setReadOnly(true);
-separate.executeWithoutResult(reading -> assertThat(ids(durable)).containsExactly("inner", "outer"));
-}
+    separate.setReadOnly(true);
+    separate.executeWithoutResult(
+        reading -> assertThat(ids(durable)).containsExactly("inner", "outer"));
+  }
 
-@Test
-void one_connection_is_enough_for_a_transaction_and_its_callbacks() throws Exception {
-DataSource pool = fixture.hikari(fixture.url, config -> config.setMaximumPoolSize(1));
-Durable durable = start(database == Database.SQLITE ? pool : new TransactionAwareDataSourceProxy(pool));
-transactions(pool).executeWithoutResult(transaction -> {
-durable.run("a", "p", "a", LONG);
-afterCommit(() -> durable.run("b", "p", "b", LONG));
-afterCompletion(() -> durable.run("c", "p", "c", LONG));
-});
+  @Test
+  void one_connection_is_enough_for_a_transaction_and_its_callbacks() throws Exception {
+    DataSource pool = fixture.hikari(fixture.url, config -> config.setMaximumPoolSize(1));
+    Durable durable =
+        start(database == Database.SQLITE ? pool : new TransactionAwareDataSourceProxy(pool));
+    transactions(pool)
+        .executeWithoutResult(
+            transaction -> {
+              durable.run("a", "p", "a", LONG);
+              afterCommit(() -> durable.run("b", "p", "b", LONG));
+              afterCompletion(() -> durable.run("c", "p", "c", LONG));
+            });
 
-for (String id : List.of("a", "b", "c")) { assertThat(durable.handle(id).get(TIMEOUT)).isEqualTo(id); }
-assertThat(fixture.problems).isEmpty();
-}
+    for (String id : List.of("a", "b", "c")) {
+      assertThat(durable.handle(id).get(TIMEOUT)).isEqualTo(id);
+    }
+    assertThat(fixture.problems).isEmpty();
+  }
 }

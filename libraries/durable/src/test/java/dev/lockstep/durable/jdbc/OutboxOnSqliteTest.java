@@ -180,17 +180,21 @@ class OutboxOnSqliteTest {
         });
   }
 
-@Test
-void an_effect_that_ignores_a_rollback_commits_nothing() throws SQLException {
-String url = create("journal_mode=WAL");
-try (Connection receiver = transaction(url)) {
-InboxTable.Effect effect = () -> {
-assertThatThrownBy(() -> execute(receiver, "INSERT OR ROLLBACK INTO inbox VALUES ('shop', 1)")).isInstanceOf(SQLException.class);
-addEffect(receiver, 1);
-};
-assertThatThrownBy(() -> INBOX.apply(receiver, "shop", 1, effect)).isInstanceOf(SQLException.class);
-assertThat(receive(receiver, 1)).isTrue();
-}
-assertThat(MessageTables.effects(url)).containsExactly(1L);
-}
+  @Test
+  void an_effect_that_ignores_a_rollback_commits_nothing() throws SQLException {
+    String url = create("journal_mode=WAL");
+    try (Connection receiver = transaction(url)) {
+      InboxTable.Effect effect =
+          () -> {
+            assertThatThrownBy(
+                    () -> execute(receiver, "INSERT OR ROLLBACK INTO inbox VALUES ('shop', 1)"))
+                .isInstanceOf(SQLException.class);
+            addEffect(receiver, 1);
+          };
+      assertThatThrownBy(() -> INBOX.apply(receiver, "shop", 1, effect))
+          .isInstanceOf(SQLException.class);
+      assertThat(receive(receiver, 1)).isTrue();
+    }
+    assertThat(MessageTables.effects(url)).containsExactly(1L);
+  }
 }

@@ -120,22 +120,26 @@ class PollingTest extends OnEachDatabase {
   }
 
   @Test
-  void a_process_listens_when_connections_become_available_but_only_on_postgresql() throws InterruptedException { boolean listens = database == Database.POSTGRESQL;
+  void a_process_listens_when_connections_become_available_but_only_on_postgresql()
+      throws InterruptedException {
+    boolean listens = database == Database.POSTGRESQL;
     Semaphore connections = new Semaphore(1);
     DurableBuilder builder = withConnections(connections);
     builder.listenRetryDelay = SHORT;
     Durable durable = fixture.start(builder);
     Durable unused = fixture.start(waiting().concurrency(0));
-    if (listens) { DurableFixture.until(() -> !fixture.problems.isEmpty());
-    int attemptsBefore = attemptsToListen.get();
-    DurableFixture.until(() -> attemptsToListen.get() >= attemptsBefore + 3); }
+    if (listens) {
+      DurableFixture.until(() -> !fixture.problems.isEmpty());
+      int attemptsBefore = attemptsToListen.get();
+      DurableFixture.until(() -> attemptsToListen.get() >= attemptsBefore + 3);
+    }
     assertThat(durable.isListening()).isFalse();
     assertThat(durable.<String>run("e", "p", "done", LONG).get(TIMEOUT)).isEqualTo("done");
     connections.release(5);
 
-DurableFixture.until(() -> durable.isListening() == listens);
-assertThat(attemptsToListen.get() > 0).isEqualTo(listens);
-assertThat(fixture.problems).hasSize(listens ? 1 : 0);
+    DurableFixture.until(() -> durable.isListening() == listens);
+    assertThat(attemptsToListen.get() > 0).isEqualTo(listens);
+    assertThat(fixture.problems).hasSize(listens ? 1 : 0);
   }
 
   /**

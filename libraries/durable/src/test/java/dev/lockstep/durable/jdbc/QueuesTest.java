@@ -70,8 +70,8 @@ class QueuesTest extends OnEachDatabase {
   @Test
   void a_slot_is_freed_when_another_process_cancels_its_execution() throws InterruptedException {
     boolean listens = database == Database.POSTGRESQL;
-Duration never = Duration.ofHours(1);
-Duration polling = listens ? never : Duration.ofMillis(20);
+    Duration never = Duration.ofHours(1);
+    Duration polling = listens ? never : Duration.ofMillis(20);
     DurableProgram<String, String> program =
         (context, input) ->
             context.run(

@@ -1,51 +1,55 @@
 package dev.lockstep.durable.jdbc;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import dev.lockstep.durable.PromiseState;
+import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
+import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
+import static dev.lockstep.durable.jdbc.DurableFixture.execute;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.durable.TaskState;
-import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
-import dev.lockstep.waiting.Waiting;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Savepoint;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
-import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
-import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
-import static dev.lockstep.durable.jdbc.DurableFixture.execute;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests the databases in which one transaction can write while another is open. */
 @OnEachDatabase.On({Database.H2, Database.POSTGRESQL})
 class RowLocksTest extends OnEachDatabase {
 
-/** The lease, measured by the test's manual clock so that it cannot expire on a busy machine. */
-private static final Duration LEASE = Duration.ofMillis(300);
+  /** The lease, measured by the test's manual clock so that it cannot expire on a busy machine. */
+  private static final Duration LEASE = Duration.ofMillis(300);
 
-@SuppressWarnings("NullAway.Init")
-private DurableFixture.ManualClock clock;
+  @SuppressWarnings("NullAway.Init")
+  private DurableFixture.ManualClock clock;
 
   @BeforeEach
   void createClock() {
     clock = fixture.new ManualClock();
   }
 
-private Durable startParentAndChild() {
-return fixture.start(fixture.builder()
-.program("waits", String.class, String.class, (context, input) -> context.call("never", LONG, String.class).await())
-.program("parent", String.class, String.class, (context, child) -> {
-try { return context.startChild("child", child, "", LONG, String.class).await(); } catch (StepFailedException e) { return String.valueOf(e.getMessage()); }
-}));
-}
+  private Durable startParentAndChild() {
+    return fixture.start(
+        fixture
+            .builder()
+            .program(
+                "waits",
+                String.class,
+                String.class,
+                (context, input) -> context.call("never", LONG, String.class).await())
+            .program(
+                "parent",
+                String.class,
+                String.class,
+                (context, child) -> {
+                  try {
+                    return context.startChild("child", child, "", LONG, String.class).await();
+                  } catch (StepFailedException e) {
+                    return String.valueOf(e.getMessage());
+                  }
+                }));
+  }
 
   /** Runs {@code action} while another transaction holds the lock of an execution. */
   private void whileLocked(String id, JdbcProxies.Callback action) throws Exception {
@@ -196,21 +200,35 @@ try { return context.startChild("child", child, "", LONG, String.class).await();
     assertThat(locked.get(TIMEOUT)).isEqualTo("old");
   }
 
-@Test
-void an_action_that_ignores_a_conflict_is_repeated_and_takes_effect_once() throws Exception {
-fixture.execute("CREATE TABLE account (id INT PRIMARY KEY, n INT)", "INSERT INTO account VALUES (1, 0), (2, 0), (3, 0)");
-DataSource pool = fixture.hikari(fixture.url, config -> config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ"));
-AtomicInteger attempts = new AtomicInteger();
-InTransaction<String> action = connection -> {
-execute(connection, "SELECT * FROM account", "UPDATE account SET n = n + 1 WHERE id = 1");
-if (attempts.incrementAndGet() == 1) { fixture.execute("UPDATE account SET n = 1000 WHERE id = 2"); }
-try { execute(connection, "UPDATE account SET n = n + 10 WHERE id = 2"); } catch (SQLException e) { assertThat(e.getSQLState()).isEqualTo("40001"); }
-execute(connection, "UPDATE account SET n = n + 100 WHERE id = 3");
-return "done";
-};
-Durable durable = fixture.start(fixture.running(pool, (context, input) -> context.transact("book", String.class, action)));
+  @Test
+  void an_action_that_ignores_a_conflict_is_repeated_and_takes_effect_once() throws Exception {
+    fixture.execute(
+        "CREATE TABLE account (id INT PRIMARY KEY, n INT)",
+        "INSERT INTO account VALUES (1, 0), (2, 0), (3, 0)");
+    DataSource pool =
+        fixture.hikari(
+            fixture.url, config -> config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ"));
+    AtomicInteger attempts = new AtomicInteger();
+    InTransaction<String> action =
+        connection -> {
+          execute(connection, "SELECT * FROM account", "UPDATE account SET n = n + 1 WHERE id = 1");
+          if (attempts.incrementAndGet() == 1) {
+            fixture.execute("UPDATE account SET n = 1000 WHERE id = 2");
+          }
+          try {
+            execute(connection, "UPDATE account SET n = n + 10 WHERE id = 2");
+          } catch (SQLException e) {
+            assertThat(e.getSQLState()).isEqualTo("40001");
+          }
+          execute(connection, "UPDATE account SET n = n + 100 WHERE id = 3");
+          return "done";
+        };
+    Durable durable =
+        fixture.start(
+            fixture.running(
+                pool, (context, input) -> context.transact("book", String.class, action)));
 
-assertThat(durable.run("e", "p", "", LONG).get(TIMEOUT)).isEqualTo("done");
-assertThat(fixture.text("SELECT SUM(n) FROM account")).isEqualTo("1111");
-}
+    assertThat(durable.run("e", "p", "", LONG).get(TIMEOUT)).isEqualTo("done");
+    assertThat(fixture.text("SELECT SUM(n) FROM account")).isEqualTo("1111");
+  }
 }

@@ -1,7 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.util.concurrent.CountDownLatch;
-import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
@@ -12,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.lockstep.durable.jdbc.internal.connection.ConnectionSource;
+import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -19,6 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -220,80 +220,114 @@ class SqliteTest {
                                   connection,
                                   "INSERT OR ROLLBACK INTO durable_queue VALUES ('a'), ('a')"));
                   execute(connection, "INSERT INTO durable_queue VALUES ('late')");
-durable().run("late", "p", "x", LONG);
-return "done";
+                  durable().run("late", "p", "x", LONG);
+                  return "done";
                 }))
         .withMessageContaining("transaction ended during the action");
-assertThat(fixture.text("SELECT COUNT(*) FROM durable_queue")).isEqualTo("0");
-assertThat(durable().find(ExecutionSearch.all())).hasSize(1);
-}
+    assertThat(fixture.text("SELECT COUNT(*) FROM durable_queue")).isEqualTo("0");
+    assertThat(durable().find(ExecutionSearch.all())).hasSize(1);
+  }
 
-@Test
-void an_action_that_ignores_a_full_disk_is_repeated_and_takes_effect_once() throws Exception {
-fixture.execute("CREATE TABLE booked (entry)");
-AtomicInteger attempts = new AtomicInteger();
-Handle<String> handle = transact(fixture.pool, connection -> {
-execute(connection, "INSERT INTO booked VALUES ('debit')");
-if (attempts.incrementAndGet() == 1) {
-execute(connection, "PRAGMA max_page_count = 1");
-assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "INSERT INTO booked VALUES ('" + "x".repeat(50_000) + "')"));
-execute(connection, "PRAGMA max_page_count = 100000");
-}
-execute(connection, "INSERT INTO booked VALUES ('credit')");
-return "done";
-});
+  @Test
+  void an_action_that_ignores_a_full_disk_is_repeated_and_takes_effect_once() throws Exception {
+    fixture.execute("CREATE TABLE booked (entry)");
+    AtomicInteger attempts = new AtomicInteger();
+    Handle<String> handle =
+        transact(
+            fixture.pool,
+            connection -> {
+              execute(connection, "INSERT INTO booked VALUES ('debit')");
+              if (attempts.incrementAndGet() == 1) {
+                execute(connection, "PRAGMA max_page_count = 1");
+                assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(
+                        () ->
+                            execute(
+                                connection,
+                                "INSERT INTO booked VALUES ('" + "x".repeat(50_000) + "')"));
+                execute(connection, "PRAGMA max_page_count = 100000");
+              }
+              execute(connection, "INSERT INTO booked VALUES ('credit')");
+              return "done";
+            });
 
-assertThat(handle.get(TIMEOUT)).isEqualTo("done");
-assertThat(attempts).hasValue(2);
-assertThat(fixture.text("SELECT GROUP_CONCAT(entry) FROM booked")).isEqualTo("debit,credit");
-}
+    assertThat(handle.get(TIMEOUT)).isEqualTo("done");
+    assertThat(attempts).hasValue(2);
+    assertThat(fixture.text("SELECT GROUP_CONCAT(entry) FROM booked")).isEqualTo("debit,credit");
+  }
 
-@Test
-void another_thread_reads_during_an_action_and_writes_after_it() throws Exception {
-FutureTask<Status> read = new FutureTask<>(() -> durable().status("e"));
-FutureTask<Handle<String>> write = new FutureTask<>(() -> durable().run("f", "p", "x", LONG));
-Handle<String> handle = transact(fixture.pool, connection -> {
-Thread.ofPlatform().start(write);
-Thread.ofPlatform().start(read);
-return read.get().id();
-});
+  @Test
+  void another_thread_reads_during_an_action_and_writes_after_it() throws Exception {
+    FutureTask<Status> read = new FutureTask<>(() -> durable().status("e"));
+    FutureTask<Handle<String>> write = new FutureTask<>(() -> durable().run("f", "p", "x", LONG));
+    Handle<String> handle =
+        transact(
+            fixture.pool,
+            connection -> {
+              Thread.ofPlatform().start(write);
+              Thread.ofPlatform().start(read);
+              return read.get().id();
+            });
 
-assertThat(handle.get(TIMEOUT)).isEqualTo("e");
-assertThat(write.get().get(TIMEOUT)).isEqualTo("x");
-}
+    assertThat(handle.get(TIMEOUT)).isEqualTo("e");
+    assertThat(write.get().get(TIMEOUT)).isEqualTo("x");
+  }
 
-@Test
-void a_lease_that_expires_behind_a_long_transaction_can_still_be_renewed() throws Exception {
-CountDownLatch end = new CountDownLatch(1);
-Durable durable = fixture.start(fixture.runningStep("wait", input -> { end.await(); return input; }).lease(LONG).polling(LONG));
-Handle<String> handle = durable.run("e", "p", "x", LONG);
-DurableFixture.untilPolled(durable);
-fixture.execute("UPDATE durable_execution SET lease_until = 1, due_at = 1");
-FutureTask<List<String>> renewal = new FutureTask<>(() -> durable.store().renewLeases(durable.name(), List.of("e"), LONG.toMillis()));
-// The poller lines up for the write lock before the renewal does.
-fixture.whileLocked("DELETE FROM durable_queue", () -> {
-durable.store().workAlarm().ringWithin(0);
-DurableFixture.until(() -> durable.store().connections().borrowedConnections().stream().anyMatch(each -> each.kind() == TransactionKind.WRITE));
-Thread renewer = Thread.ofPlatform().start(renewal);
-DurableFixture.until(() -> renewer.getState() == Thread.State.TIMED_WAITING);
-});
+  @Test
+  void a_lease_that_expires_behind_a_long_transaction_can_still_be_renewed() throws Exception {
+    CountDownLatch end = new CountDownLatch(1);
+    Durable durable =
+        fixture.start(
+            fixture
+                .runningStep(
+                    "wait",
+                    input -> {
+                      end.await();
+                      return input;
+                    })
+                .lease(LONG)
+                .polling(LONG));
+    Handle<String> handle = durable.run("e", "p", "x", LONG);
+    DurableFixture.untilPolled(durable);
+    fixture.execute("UPDATE durable_execution SET lease_until = 1, due_at = 1");
+    FutureTask<List<String>> renewal =
+        new FutureTask<>(
+            () -> durable.store().renewLeases(durable.name(), List.of("e"), LONG.toMillis()));
+    // The poller lines up for the write lock before the renewal does.
+    fixture.whileLocked(
+        "DELETE FROM durable_queue",
+        () -> {
+          durable.store().workAlarm().ringWithin(0);
+          DurableFixture.until(
+              () ->
+                  durable.store().connections().borrowedConnections().stream()
+                      .anyMatch(each -> each.kind() == TransactionKind.WRITE));
+          Thread renewer = Thread.ofPlatform().start(renewal);
+          DurableFixture.until(() -> renewer.getState() == Thread.State.TIMED_WAITING);
+        });
 
-assertThat(renewal.get()).containsExactly("e");
-end.countDown();
-assertThat(handle.get(TIMEOUT)).isEqualTo("x");
-assertThat(handle.status().attempts()).isEqualTo(1);
-}
+    assertThat(renewal.get()).containsExactly("e");
+    end.countDown();
+    assertThat(handle.get(TIMEOUT)).isEqualTo("x");
+    assertThat(handle.status().attempts()).isEqualTo(1);
+  }
 
-@Test
-void a_kept_connection_works_after_its_statement_has_failed(@TempDir Path folder) throws Exception {
-DataSource source = Durable.sqlite(folder.resolve("orders.db"));
-try (Connection other = source.getConnection(); Durable durable = fixture.running(source, (context, input) -> input).start()) {
-assertThat(durable.run("a", "p", "a", LONG).get(TIMEOUT)).isEqualTo("a");
-execute(other, "CREATE TRIGGER fail AFTER INSERT ON durable_execution WHEN NEW.id = 'b' BEGIN SELECT json(NEW.id); END");
-assertThatExceptionOfType(DatabaseException.class).isThrownBy(() -> durable.run("b", "p", "b", LONG));
-assertThat(durable.run("c", "p", "c", LONG).get(TIMEOUT)).isEqualTo("c");
-assertThat(text(other, "SELECT COUNT(*) FROM durable_execution")).isEqualTo("2");
-}
+  @Test
+  void a_kept_connection_works_after_its_statement_has_failed(@TempDir Path folder)
+      throws Exception {
+    DataSource source = Durable.sqlite(folder.resolve("orders.db"));
+    try (Connection other = source.getConnection();
+        Durable durable = fixture.running(source, (context, input) -> input).start()) {
+      assertThat(durable.run("a", "p", "a", LONG).get(TIMEOUT)).isEqualTo("a");
+      execute(
+          other,
+          "CREATE TRIGGER fail AFTER INSERT ON durable_execution WHEN NEW.id = 'b' BEGIN SELECT"
+              + " json(NEW.id); END");
+      assertThatExceptionOfType(DatabaseException.class)
+          .isThrownBy(() -> durable.run("b", "p", "b", LONG));
+      assertThat(durable.run("c", "p", "c", LONG).get(TIMEOUT)).isEqualTo("c");
+      assertThat(text(other, "SELECT COUNT(*) FROM durable_execution")).isEqualTo("2");
+    }
   }
 
   @Test

@@ -1,27 +1,19 @@
 package dev.lockstep.durable.jdbc;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
-import dev.lockstep.waiting.Waiting;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Savepoint;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
-import javax.sql.DataSource;
-import org.junit.jupiter.api.Test;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
 import static dev.lockstep.durable.jdbc.DurableFixture.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
 /** Tests transactional steps whose transactions PostgreSQL ends or refuses to commit. */
 class TransactOnPostgresTest extends OnPostgres {
 
-private final AtomicInteger attempts = new AtomicInteger();
+  private final AtomicInteger attempts = new AtomicInteger();
 
   private Handle<String> transact(InTransaction<String> action) {
     Durable durable =
@@ -46,64 +38,64 @@ private final AtomicInteger attempts = new AtomicInteger();
 
   @Test
   void a_change_that_postgresql_rejects_at_the_commit_fails_the_step() {
-      fixture.execute(
-          "CREATE TABLE seen (id INT UNIQUE DEFERRABLE INITIALLY DEFERRED)",
-          "INSERT INTO seen VALUES (1)");
-      Handle<String> handle =
-          transact(
-              connection -> {
-                execute(connection, "INSERT INTO seen VALUES (1)");
-                return "new";
-              });
+    fixture.execute(
+        "CREATE TABLE seen (id INT UNIQUE DEFERRABLE INITIALLY DEFERRED)",
+        "INSERT INTO seen VALUES (1)");
+    Handle<String> handle =
+        transact(
+            connection -> {
+              execute(connection, "INSERT INTO seen VALUES (1)");
+              return "new";
+            });
 
-      assertFailsOnce(handle, "duplicate key value");
-      // Programs see this name in FailedException.type(), so it must not follow a renamed class.
-      assertThat(handle.status().steps().getFirst().value())
-          .startsWith("{\"type\":\"dev.lockstep.durable.jdbc.Loan$CommitException\"");
+    assertFailsOnce(handle, "duplicate key value");
+    // Programs see this name in FailedException.type(), so it must not follow a renamed class.
+    assertThat(handle.status().steps().getFirst().value())
+        .startsWith("{\"type\":\"dev.lockstep.durable.jdbc.Loan$CommitException\"");
   }
 
   @Test
   void a_transaction_that_always_hits_the_idle_timeout_is_given_up() {
-      Handle<String> handle =
-          transact(
-              connection -> {
-                String session = DurableFixture.text(connection, "SELECT pg_backend_pid()");
-                execute(connection, "SET LOCAL idle_in_transaction_session_timeout = 5");
-                String count = "SELECT COUNT(*) FROM pg_stat_activity WHERE pid = " + session;
-                DurableFixture.until(() -> fixture.text(count).equals("0"));
-                return "late";
-              });
+    Handle<String> handle =
+        transact(
+            connection -> {
+              String session = DurableFixture.text(connection, "SELECT pg_backend_pid()");
+              execute(connection, "SET LOCAL idle_in_transaction_session_timeout = 5");
+              String count = "SELECT COUNT(*) FROM pg_stat_activity WHERE pid = " + session;
+              DurableFixture.until(() -> fixture.text(count).equals("0"));
+              return "late";
+            });
 
-      assertFails(handle).withMessageContaining("it stood still for more than 5 seconds");
+    assertFails(handle).withMessageContaining("it stood still for more than 5 seconds");
   }
 
   @Test
   void an_action_that_hangs_frees_its_slot_on_postgresql() throws InterruptedException {
-      Durable durable =
-          fixture.start(
-              fixture
-                  .running(
-                      (context, input) ->
-                          input.equals("quick")
-                              ? input
-                              : context.transact(
-                                  "book",
-                                  String.class,
-                                  connection -> {
-                                    execute(
-                                        connection,
-                                        "SET LOCAL idle_in_transaction_session_timeout = 5");
-                                    attempts.incrementAndGet();
-                                    new CountDownLatch(1).await();
-                                    return "never";
-                                  }))
-                  .concurrency(1)
-                  .recording());
-      durable.run("e", "p", "", LONG);
-      DurableFixture.until(() -> attempts.get() == 1);
-      assertThat(durable.cancel("e")).isTrue();
+    Durable durable =
+        fixture.start(
+            fixture
+                .running(
+                    (context, input) ->
+                        input.equals("quick")
+                            ? input
+                            : context.transact(
+                                "book",
+                                String.class,
+                                connection -> {
+                                  execute(
+                                      connection,
+                                      "SET LOCAL idle_in_transaction_session_timeout = 5");
+                                  attempts.incrementAndGet();
+                                  new CountDownLatch(1).await();
+                                  return "never";
+                                }))
+                .concurrency(1)
+                .recording());
+    durable.run("e", "p", "", LONG);
+    DurableFixture.until(() -> attempts.get() == 1);
+    assertThat(durable.cancel("e")).isTrue();
 
-      assertThat(durable.<String>run("f", "p", "quick", LONG).get(TIMEOUT)).isEqualTo("quick");
-      SpecRuns.assertIsRun(durable, "e");
+    assertThat(durable.<String>run("f", "p", "quick", LONG).get(TIMEOUT)).isEqualTo("quick");
+    SpecRuns.assertIsRun(durable, "e");
   }
 }

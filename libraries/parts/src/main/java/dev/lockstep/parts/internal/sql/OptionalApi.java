@@ -56,32 +56,51 @@ public final class OptionalApi {
     }
   }
 
-  /** Runs statements, during which SQLite calls {@code hook} if it rolls back, unless a pool hides the driver. */
-@SuppressWarnings("ReferenceEquality") // A listener is equal only to itself.
-static void runWithRollbackHook(Connection connection, SqlSession.Statements hook, SqlSession.Statements statements) throws SQLException {
-Class<?> type = find(connection, "org.sqlite.SQLiteConnection");
-Class<?> listenerType = find(connection, "org.sqlite.SQLiteCommitListener");
-if (type == null || listenerType == null || !connection.isWrapperFor(type)) { statements.run(); return; }
-Object driver = connection.unwrap(type);
-Object listener = Proxy.newProxyInstance(listenerType.getClassLoader(), new Class<?>[] {listenerType},
-(proxy, method, arguments) -> switch (method.getName()) {
-case "equals" -> proxy == arguments[0];
-case "hashCode" -> System.identityHashCode(proxy);
-case "onRollback" -> { hook.run(); yield null; }
-default -> null;
-});
-try {
-type.getMethod("addCommitListener", listenerType).invoke(driver, listener);
-try { statements.run(); } finally {
-// The driver's native code does not check for a closed connection.
-if (!((Connection) driver).isClosed()) { type.getMethod("removeCommitListener", listenerType).invoke(driver, listener); }
-}
-} catch (ReflectiveOperationException e) {
-throw new SQLException("SQLite's rollbacks cannot be observed: " + e, e);
-}
-}
+  /**
+   * Runs statements, during which SQLite calls {@code hook} if it rolls back, unless a pool hides
+   * the driver.
+   */
+  @SuppressWarnings("ReferenceEquality") // A listener is equal only to itself.
+  static void runWithRollbackHook(
+      Connection connection, SqlSession.Statements hook, SqlSession.Statements statements)
+      throws SQLException {
+    Class<?> type = find(connection, "org.sqlite.SQLiteConnection");
+    Class<?> listenerType = find(connection, "org.sqlite.SQLiteCommitListener");
+    if (type == null || listenerType == null || !connection.isWrapperFor(type)) {
+      statements.run();
+      return;
+    }
+    Object driver = connection.unwrap(type);
+    Object listener =
+        Proxy.newProxyInstance(
+            listenerType.getClassLoader(),
+            new Class<?>[] {listenerType},
+            (proxy, method, arguments) ->
+                switch (method.getName()) {
+                  case "equals" -> proxy == arguments[0];
+                  case "hashCode" -> System.identityHashCode(proxy);
+                  case "onRollback" -> {
+                    hook.run();
+                    yield null;
+                  }
+                  default -> null;
+                });
+    try {
+      type.getMethod("addCommitListener", listenerType).invoke(driver, listener);
+      try {
+        statements.run();
+      } finally {
+        // The driver's native code does not check for a closed connection.
+        if (!((Connection) driver).isClosed()) {
+          type.getMethod("removeCommitListener", listenerType).invoke(driver, listener);
+        }
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new SQLException("SQLite's rollbacks cannot be observed: " + e, e);
+    }
+  }
 
-private static @Nullable Class<?> find(Connection connection, String className) {
+  private static @Nullable Class<?> find(Connection connection, String className) {
     for (ClassLoader loader :
         Arrays.asList(
             connection.getClass().getClassLoader(),

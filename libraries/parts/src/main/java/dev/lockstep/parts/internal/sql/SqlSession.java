@@ -94,12 +94,19 @@ public sealed class SqlSession permits H2Session, PostgresSession, SqliteSession
   }
 
   /** Statements of the application. */
-public interface Statements { void run() throws SQLException; }
+  public interface Statements {
+    void run() throws SQLException;
+  }
 
-/** Runs statements in the open transaction. If the database rolls it back, none of the remaining ones is committed. */
-public void runInTransaction(Statements statements) throws SQLException { statements.run(); }
+  /**
+   * Runs statements in the open transaction. If the database rolls it back, none of the remaining
+   * ones is committed.
+   */
+  public void runInTransaction(Statements statements) throws SQLException {
+    statements.run();
+  }
 
-/** Sets a savepoint in the caller's transaction. */
+  /** Sets a savepoint in the caller's transaction. */
   public Savepoint savepoint() throws SQLException {
     return connection.setSavepoint();
   }

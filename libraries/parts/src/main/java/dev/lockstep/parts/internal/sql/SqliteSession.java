@@ -147,18 +147,20 @@ final class SqliteSession extends SqlSession {
   }
 
   /**
- * After a rollback that the application has ignored, SQLite would commit each further statement. An interrupt prevents that, because it fails all statements for as long as one of them is active (https://sqlite.org/c3ref/interrupt.html).
- */
-@Override
-public void runInTransaction(Statements statements) throws SQLException {
-try (Statement active = connection.createStatement()) {
-// The query stays active because its row is never read.
-active.execute("SELECT 1");
-OptionalApi.runWithRollbackHook(connection, active::cancel, statements);
-}
-}
+   * After a rollback that the application has ignored, SQLite would commit each further statement.
+   * An interrupt prevents that, because it fails all statements for as long as one of them is
+   * active (https://sqlite.org/c3ref/interrupt.html).
+   */
+  @Override
+  public void runInTransaction(Statements statements) throws SQLException {
+    try (Statement active = connection.createStatement()) {
+      // The query stays active because its row is never read.
+      active.execute("SELECT 1");
+      OptionalApi.runWithRollbackHook(connection, active::cancel, statements);
+    }
+  }
 
-private void requireTransaction() throws SQLException {
+  private void requireTransaction() throws SQLException {
     if (beginIfNone()) {
       throw new SQLException(
           "SQLite has rolled back this connection's transaction after an error, such as a full"

@@ -1,8 +1,8 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import java.sql.PreparedStatement;
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.concurrent.Callable;
@@ -94,7 +94,8 @@ public final class BorrowedConnection implements AutoCloseable {
   private int isolation = UNCHANGED;
 
   private boolean isInTransaction;
-  private boolean isJoined; private boolean isBetweenTransactions;
+  private boolean isJoined;
+  private boolean isBetweenTransactions;
   private boolean isCommitted;
   private TransactionKind kind = TransactionKind.STATEMENT;
   private @Nullable String h2Session;
@@ -107,10 +108,21 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   public BorrowedConnection(
       Connection connection, DatabaseSetup setup, int limitMillis, Lender lender) {
-this(connection, setup, limitMillis, lender, setup.dialect() == SqlDialect.SQLITE ? new SqliteSession(connection) : null);
-}
+    this(
+        connection,
+        setup,
+        limitMillis,
+        lender,
+        setup.dialect() == SqlDialect.SQLITE ? new SqliteSession(connection) : null);
+  }
 
-BorrowedConnection(Connection connection, DatabaseSetup setup, int limitMillis, Lender lender, @Nullable SqliteSession sqlite) { this.connection = connection;
+  BorrowedConnection(
+      Connection connection,
+      DatabaseSetup setup,
+      int limitMillis,
+      Lender lender,
+      @Nullable SqliteSession sqlite) {
+    this.connection = connection;
     this.setup = setup;
     this.limitMillis = limitMillis;
     this.lender = lender;
@@ -131,15 +143,17 @@ BorrowedConnection(Connection connection, DatabaseSetup setup, int limitMillis, 
   }
 
   /** Wraps a connection that the caller holds, but on which no transaction is open. */
-static BorrowedConnection betweenTransactions(Connection connection, DatabaseSetup setup) {
-BorrowedConnection held = joining(connection, setup, null, (borrowed, isIntact) -> {});
-held.isBetweenTransactions = true;
-return held;
-}
+  static BorrowedConnection betweenTransactions(Connection connection, DatabaseSetup setup) {
+    BorrowedConnection held = joining(connection, setup, null, (borrowed, isIntact) -> {});
+    held.isBetweenTransactions = true;
+    return held;
+  }
 
-public boolean isBetweenTransactions() { return isBetweenTransactions; }
+  public boolean isBetweenTransactions() {
+    return isBetweenTransactions;
+  }
 
-public boolean isJoined() {
+  public boolean isJoined() {
     return isJoined;
   }
 
@@ -195,18 +209,24 @@ public boolean isJoined() {
   /** Begins a transaction, unless the kind needs none. */
   public void begin(TransactionKind newKind) throws SQLException {
     kind = newKind;
-    if (sqlite != null) { sqlite.begin(kind); } else if (kind != TransactionKind.STATEMENT) {
-isolation = setup.dialect().isolate(connection, kind);
-connection.setAutoCommit(false);
-}
-isInTransaction = kind != TransactionKind.STATEMENT;
-}
+    if (sqlite != null) {
+      sqlite.begin(kind);
+    } else if (kind != TransactionKind.STATEMENT) {
+      isolation = setup.dialect().isolate(connection, kind);
+      connection.setAutoCommit(false);
+    }
+    isInTransaction = kind != TransactionKind.STATEMENT;
+  }
 
-/** Prepares a statement, or takes it from the cache, and passes it to {@code use}. */
-public <T> T withStatement(String sql, StatementCache.Use<T> use) throws SQLException {
-if (sqlite != null && !isJoined) { return sqlite.statements().use(sql, use); }
-try (PreparedStatement statement = connection.prepareStatement(sql)) { return use.apply(statement); }
-}
+  /** Prepares a statement, or takes it from the cache, and passes it to {@code use}. */
+  public <T> T withStatement(String sql, StatementCache.Use<T> use) throws SQLException {
+    if (sqlite != null && !isJoined) {
+      return sqlite.statements().use(sql, use);
+    }
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      return use.apply(statement);
+    }
+  }
 
   public boolean isInTransaction() {
     return isInTransaction;
@@ -333,9 +353,7 @@ try (PreparedStatement statement = connection.prepareStatement(sql)) { return us
     }
   }
 
-  /**
-   * Fails an action that has replaced its transaction with another one.
-   */
+  /** Fails an action that has replaced its transaction with another one. */
   private <T> T callInSameTransaction(Callable<T> action) throws Exception {
     SqlDialect.execute(connection, "SAVEPOINT lockstep_action");
     T result = action.call();

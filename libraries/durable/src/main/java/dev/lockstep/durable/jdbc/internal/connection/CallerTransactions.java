@@ -68,23 +68,30 @@ final class CallerTransactions {
     return !isPlain && examineAndClose(connect()) == Owner.CALLER ? connect() : null;
   }
 
-  /** Returns the connection to an SQLite file that Spring has bound to this thread, from any data source, or null. */
-@Nullable BorrowedConnection springConnection(String file, DatabaseSetup setup) throws SQLException {
-if (spring == null) { return null; }
-BorrowedConnection idle = null;
-for (Connection bound : spring.boundConnections()) {
-if (bound.getMetaData().getDatabaseProductName().equals("SQLite") && file.equals(SqliteSession.fileOf(bound))) {
-SpringTransactions.Binding binding = spring.bindingOf(bound);
-// Hibernate turns auto-commit on again before Spring calls its listeners.
-if (bound.getAutoCommit() || binding == SpringTransactions.Binding.COMPLETED) {
-idle = BorrowedConnection.betweenTransactions(bound, setup);
-} else if (binding == SpringTransactions.Binding.ACTIVE) {
-return BorrowedConnection.joining(bound, setup, null, (borrowed, isIntact) -> {});
-}
-}
-}
-return idle;
-}
+  /**
+   * Returns the connection to an SQLite file that Spring has bound to this thread, from any data
+   * source, or null.
+   */
+  @Nullable BorrowedConnection springConnection(String file, DatabaseSetup setup)
+      throws SQLException {
+    if (spring == null) {
+      return null;
+    }
+    BorrowedConnection idle = null;
+    for (Connection bound : spring.boundConnections()) {
+      if (bound.getMetaData().getDatabaseProductName().equals("SQLite")
+          && file.equals(SqliteSession.fileOf(bound))) {
+        SpringTransactions.Binding binding = spring.bindingOf(bound);
+        // Hibernate turns auto-commit on again before Spring calls its listeners.
+        if (bound.getAutoCommit() || binding == SpringTransactions.Binding.COMPLETED) {
+          idle = BorrowedConnection.betweenTransactions(bound, setup);
+        } else if (binding == SpringTransactions.Binding.ACTIVE) {
+          return BorrowedConnection.joining(bound, setup, null, (borrowed, isIntact) -> {});
+        }
+      }
+    }
+    return idle;
+  }
 
   /** Prepares for a change in this thread's transaction. */
   void beforeChange(Connection connection) throws SQLException {

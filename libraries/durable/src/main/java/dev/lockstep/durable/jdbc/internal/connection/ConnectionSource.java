@@ -68,8 +68,7 @@ public final class ConnectionSource implements AutoCloseable {
     try (BorrowedConnection borrowed = borrow()) {
       found = DatabaseSetup.of(borrowed.connection());
       if (found.dialect() == SqlDialect.SQLITE) {
-        sqliteFile =
-            SqliteSession.fileOf(borrowed.connection());
+        sqliteFile = SqliteSession.fileOf(borrowed.connection());
       }
     }
     setup = found;
@@ -99,14 +98,23 @@ public final class ConnectionSource implements AutoCloseable {
    */
   public BorrowedConnection borrow() throws SQLException {
     SqliteSession reused = idle.poll();
-Connection connection = reused == null ? callers.freeConnection() : reused.connection();
-SqliteSession kept = reused == null && connection.getClass().getName().startsWith("org.sqlite.jdbc4.") ? new SqliteSession(connection, /* isKept= */ true) : reused;
+    Connection connection = reused == null ? callers.freeConnection() : reused.connection();
+    SqliteSession kept =
+        reused == null && connection.getClass().getName().startsWith("org.sqlite.jdbc4.")
+            ? new SqliteSession(connection, /* isKept= */ true)
+            : reused;
     AutoCloseable taken = connection;
     try {
       DatabaseSetup known = setup;
-      if (known == null) { known = DatabaseSetup.assumed(SqlDialect.of(connection)); }
-BorrowedConnection.Lender lender = (returned, isIntact) -> release(returned, isIntact ? kept : null);
-BorrowedConnection borrowed = kept == null ? new BorrowedConnection(connection, known, limitMillis, lender) : new BorrowedConnection(connection, known, limitMillis, lender, kept);
+      if (known == null) {
+        known = DatabaseSetup.assumed(SqlDialect.of(connection));
+      }
+      BorrowedConnection.Lender lender =
+          (returned, isIntact) -> release(returned, isIntact ? kept : null);
+      BorrowedConnection borrowed =
+          kept == null
+              ? new BorrowedConnection(connection, known, limitMillis, lender)
+              : new BorrowedConnection(connection, known, limitMillis, lender, kept);
       taken = borrowed;
       borrowedConnections.add(borrowed);
       borrowed.prepare();
@@ -121,10 +129,12 @@ BorrowedConnection borrowed = kept == null ? new BorrowedConnection(connection, 
     }
   }
 
-  private void release(BorrowedConnection borrowed, @Nullable SqliteSession reusable) throws SQLException {
+  private void release(BorrowedConnection borrowed, @Nullable SqliteSession reusable)
+      throws SQLException {
     borrowedConnections.remove(borrowed);
     Connection connection = borrowed.connection();
-    if (reusable != null && idle.size() < MAX_IDLE_CONNECTIONS) { idle.push(reusable);
+    if (reusable != null && idle.size() < MAX_IDLE_CONNECTIONS) {
+      idle.push(reusable);
       if (isClosed) {
         close();
       }
@@ -158,17 +168,23 @@ BorrowedConnection borrowed = kept == null ? new BorrowedConnection(connection, 
    */
   public @Nullable BorrowedConnection join() throws SQLException {
     String file = sqliteFile;
-if (file != null) {
-// SQLite has one writer. These connections are used even if the data source does not share
-// them, because a second connection would wait for its own thread.
-RunningStep step = RUNNING_STEP.get();
-if (step != null && step.file().equals(file)) {
-return BorrowedConnection.joining(step.borrowed().connection(), setup(), step.borrowed().execution(), (borrowed, isIntact) -> {});
-}
-BorrowedConnection bound = callers.springConnection(file, setup());
-if (bound != null) { return bound; }
-}
-Connection shared = callers.sharedConnection();
+    if (file != null) {
+      // SQLite has one writer. These connections are used even if the data source does not share
+      // them, because a second connection would wait for its own thread.
+      RunningStep step = RUNNING_STEP.get();
+      if (step != null && step.file().equals(file)) {
+        return BorrowedConnection.joining(
+            step.borrowed().connection(),
+            setup(),
+            step.borrowed().execution(),
+            (borrowed, isIntact) -> {});
+      }
+      BorrowedConnection bound = callers.springConnection(file, setup());
+      if (bound != null) {
+        return bound;
+      }
+    }
+    Connection shared = callers.sharedConnection();
     return shared == null
         ? null
         : BorrowedConnection.joining(shared, setup(), null, (borrowed, isIntact) -> shared.close());
@@ -182,15 +198,16 @@ Connection shared = callers.sharedConnection();
       BorrowedConnection joined, TransactionKind kind, BorrowedConnection.Work<T> work)
       throws SQLException {
     Connection connection = joined.connection();
-if (joined.isBetweenTransactions()) {
-try (BorrowedConnection own = new BorrowedConnection(connection, setup(), limitMillis, (borrowed, isIntact) -> {})) {
-own.prepare();
-own.begin(kind);
-T result = work.apply(own);
-own.commit();
-return result;
-}
-}
+    if (joined.isBetweenTransactions()) {
+      try (BorrowedConnection own =
+          new BorrowedConnection(connection, setup(), limitMillis, (borrowed, isIntact) -> {})) {
+        own.prepare();
+        own.begin(kind);
+        T result = work.apply(own);
+        own.commit();
+        return result;
+      }
+    }
     if (kind == TransactionKind.WRITE) {
       callers.beforeChange(connection);
       if (sqliteFile != null) {
@@ -233,7 +250,9 @@ return result;
   @Override
   public void close() {
     isClosed = true;
-    for (SqliteSession kept = idle.poll(); kept != null; kept = idle.poll()) { try { kept.connection().close();
+    for (SqliteSession kept = idle.poll(); kept != null; kept = idle.poll()) {
+      try {
+        kept.connection().close();
       } catch (SQLException e) {
         // The connection has no transaction, so nothing is lost.
       }

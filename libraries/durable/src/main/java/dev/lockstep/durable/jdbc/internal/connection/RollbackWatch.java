@@ -10,7 +10,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that SQLite or H2 has rolled back the transaction of a step, even if the step's action catches the error. Unlike PostgreSQL, these databases accept further statements afterwards. Those statements then run in a transaction that is never committed. This class is thread-safe.
+ * Notices that SQLite or H2 has rolled back the transaction of a step, even if the step's action
+ * catches the error. Unlike PostgreSQL, these databases accept further statements afterwards. Those
+ * statements then run in a transaction that is never committed. This class is thread-safe.
  */
 public final class RollbackWatch {
 
@@ -43,11 +45,14 @@ public final class RollbackWatch {
   }
 
   /**
-   * Calls a method of the connection or of one of its statements. A statement that the method returns is watched too.
+   * Calls a method of the connection or of one of its statements. A statement that the method
+   * returns is watched too.
    *
    * @param given the action's view of the connection
    */
-  public @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments, Connection given) throws Throwable {
+  public @Nullable Object invoke(
+      Object target, Method method, Object @Nullable [] arguments, Connection given)
+      throws Throwable {
     if (method.getName().startsWith("execute") || method.getName().equals("setSavepoint")) {
       // The error may have come from a result set, or from a call of the library.
       check(null);
@@ -61,25 +66,32 @@ public final class RollbackWatch {
       }
       throw e.getCause();
     }
-    return result != null && dialect != SqlDialect.POSTGRESQL && Statement.class.isAssignableFrom(method.getReturnType())
-        ? watched(method.getReturnType(), result, given) : result;
+    return result != null
+            && dialect != SqlDialect.POSTGRESQL
+            && Statement.class.isAssignableFrom(method.getReturnType())
+        ? watched(method.getReturnType(), result, given)
+        : result;
   }
 
   @SuppressWarnings("ReferenceEquality") // A statement is equal only to itself.
   private Object watched(Class<?> type, Object statement, Connection given) {
-    return Proxy.newProxyInstance(RollbackWatch.class.getClassLoader(), new Class<?>[] {type},
-        (proxy, method, arguments) -> switch (method.getName()) {
-          case "equals" -> proxy == arguments[0];
-          case "getConnection" -> given;
-          default -> invoke(statement, method, arguments, given);
-        });
+    return Proxy.newProxyInstance(
+        RollbackWatch.class.getClassLoader(),
+        new Class<?>[] {type},
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "equals" -> proxy == arguments[0];
+              case "getConnection" -> given;
+              default -> invoke(statement, method, arguments, given);
+            });
   }
 
   private void check(@Nullable SQLException failure) {
     if (dialect == SqlDialect.SQLITE) {
       // Without a new transaction, SQLite would commit each further statement.
       if (new SqliteSession(connection).beginIfNone() && rollback == null) {
-        rollback = failure != null && SqlDialect.isPassing(failure) ? failure : endedException(failure);
+        rollback =
+            failure != null && SqlDialect.isPassing(failure) ? failure : endedException(failure);
       }
     } else if (dialect != SqlDialect.POSTGRESQL) {
       // A batch continues after a failure, and reports all its failures in a chain.
@@ -92,7 +104,10 @@ public final class RollbackWatch {
   }
 
   static SQLException endedException(@Nullable SQLException cause) {
-    return new SQLException("the step's transaction ended during the action. Do not send COMMIT or ROLLBACK, and do"
-              + " not catch errors after which SQLite rolls back", "2D000", cause);
+    return new SQLException(
+        "the step's transaction ended during the action. Do not send COMMIT or ROLLBACK, and do"
+            + " not catch errors after which SQLite rolls back",
+        "2D000",
+        cause);
   }
 }

@@ -1,16 +1,16 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import java.util.ArrayList;
-import java.util.stream.Stream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -72,14 +72,16 @@ final class SpringTransactions {
   }
 
   /** Returns the connections that Spring has bound to this thread. */
-List<Connection> boundConnections() throws SQLException {
-try {
-List<Connection> bound = new ArrayList<>();
-for (Object holder : holders()) {
-Connection connection = connectionOf(holder);
-if (connection != null) { bound.add(connection); }
-}
-return bound;
+  List<Connection> boundConnections() throws SQLException {
+    try {
+      List<Connection> bound = new ArrayList<>();
+      for (Object holder : holders()) {
+        Connection connection = connectionOf(holder);
+        if (connection != null) {
+          bound.add(connection);
+        }
+      }
+      return bound;
     } catch (ReflectiveOperationException e) {
       throw failure(e);
     }
@@ -97,10 +99,14 @@ return bound;
       for (Object holder : holders()) {
         Connection bound = connectionOf(holder);
         if (bound != null && CallerTransactions.isSameSession(bound, connection)) {
-          if (!isManaged(holder)) { return Binding.UNMANAGED; }
-if (!hasTransactionEnded()) { return Binding.ACTIVE; }
-// With several transaction managers, Spring does not say whose transaction has ended.
-return countManaged() == 1 ? Binding.COMPLETED : Binding.UNMANAGED;
+          if (!isManaged(holder)) {
+            return Binding.UNMANAGED;
+          }
+          if (!hasTransactionEnded()) {
+            return Binding.ACTIVE;
+          }
+          // With several transaction managers, Spring does not say whose transaction has ended.
+          return countManaged() == 1 ? Binding.COMPLETED : Binding.UNMANAGED;
         }
       }
       return Binding.NONE;
@@ -110,42 +116,54 @@ return countManaged() == 1 ? Binding.COMPLETED : Binding.UNMANAGED;
   }
 
   private List<?> holders() throws ReflectiveOperationException {
-return ((Map<?, ?>) resources.invoke(null)).values().stream().filter(holderType::isInstance).toList();
-}
+    return ((Map<?, ?>) resources.invoke(null))
+        .values().stream().filter(holderType::isInstance).toList();
+  }
 
-private boolean isManaged(Object holder) throws ReflectiveOperationException {
-// The managers for JPA and Hibernate set neither of these flags.
-return (Boolean) isTransactionActive.invoke(holder) || !(Boolean) holderType.getMethod("isSynchronizedWithTransaction").invoke(holder);
-}
+  private boolean isManaged(Object holder) throws ReflectiveOperationException {
+    // The managers for JPA and Hibernate set neither of these flags.
+    return (Boolean) isTransactionActive.invoke(holder)
+        || !(Boolean) holderType.getMethod("isSynchronizedWithTransaction").invoke(holder);
+  }
 
-private int countManaged() throws ReflectiveOperationException {
-int count = 0;
-for (Object holder : holders()) { count += isManaged(holder) ? 1 : 0; }
-return count;
-}
+  private int countManaged() throws ReflectiveOperationException {
+    int count = 0;
+    for (Object holder : holders()) {
+      count += isManaged(holder) ? 1 : 0;
+    }
+    return count;
+  }
 
-private boolean hasTransactionEnded() throws ReflectiveOperationException {
-return ask("isSynchronizationActive") ? isInAfterCommit() : ask("isActualTransactionActive");
-}
+  private boolean hasTransactionEnded() throws ReflectiveOperationException {
+    return ask("isSynchronizationActive") ? isInAfterCommit() : ask("isActualTransactionActive");
+  }
 
-/**
- * Returns whether this is certainly an {@code afterCommit} callback of the current transaction. Only the stack shows that. If the callback has begun a new transaction, Spring has suspended the callback's listener.
- */
-private boolean isInAfterCommit() throws ReflectiveOperationException {
-List<?> listeners = (List<?>) manager.getMethod("getSynchronizations").invoke(null);
-if (listeners.isEmpty()) { return false; }
-List<StackWalker.StackFrame> frames = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(Stream::toList);
-for (int i = 1; i < frames.size(); i++) {
-if (frames.get(i).getClassName().startsWith("org.springframework.transaction.")) {
-return frames.get(i).getMethodName().equals("invokeAfterCommit") && listeners.stream().anyMatch(frames.get(i - 1).getDeclaringClass()::isInstance);
-}
-}
-return false;
-}
+  /**
+   * Returns whether this is certainly an {@code afterCommit} callback of the current transaction.
+   * Only the stack shows that. If the callback has begun a new transaction, Spring has suspended
+   * the callback's listener.
+   */
+  private boolean isInAfterCommit() throws ReflectiveOperationException {
+    List<?> listeners = (List<?>) manager.getMethod("getSynchronizations").invoke(null);
+    if (listeners.isEmpty()) {
+      return false;
+    }
+    List<StackWalker.StackFrame> frames =
+        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(Stream::toList);
+    for (int i = 1; i < frames.size(); i++) {
+      if (frames.get(i).getClassName().startsWith("org.springframework.transaction.")) {
+        return frames.get(i).getMethodName().equals("invokeAfterCommit")
+            && listeners.stream().anyMatch(frames.get(i - 1).getDeclaringClass()::isInstance);
+      }
+    }
+    return false;
+  }
 
-/** Makes sure that a change is committed if an {@code afterCommit} callback makes it through a method with the propagation {@code REQUIRED}. In such a method,
-   * Spring still reports an active transaction, but no commit follows. A listener that is
-   * registered so late misses {@code afterCommit} and gets only {@code afterCompletion}.
+  /**
+   * Makes sure that a change is committed if an {@code afterCommit} callback makes it through a
+   * method with the propagation {@code REQUIRED}. In such a method, Spring still reports an active
+   * transaction, but no commit follows. A listener that is registered so late misses {@code
+   * afterCommit} and gets only {@code afterCompletion}.
    */
   @SuppressWarnings("ReferenceEquality") // A listener is equal only to itself.
   void commitIfTooLate(Connection connection) throws SQLException {

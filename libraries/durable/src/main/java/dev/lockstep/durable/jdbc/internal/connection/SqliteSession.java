@@ -38,27 +38,33 @@ final class SqliteSession {
   private final Connection connection;
   private final List<String> restoringStatements = new ArrayList<>();
   private final StatementCache statements;
-private final boolean isKept;
-private boolean hasWriteSettings;
-private boolean isOpen;
+  private final boolean isKept;
+  private boolean hasWriteSettings;
+  private boolean isOpen;
 
-SqliteSession(Connection connection) { this(connection, /* isKept= */ false); }
+  SqliteSession(Connection connection) {
+    this(connection, /* isKept= */ false);
+  }
 
-/**
- * Creates a session.
- *
- * @param isKept whether only the library will ever use the connection, so that its settings and statements can outlast a transaction
- */
-SqliteSession(Connection connection, boolean isKept) {
-this.connection = connection;
-this.isKept = isKept;
-this.statements = new StatementCache(connection);
-}
+  /**
+   * Creates a session.
+   *
+   * @param isKept whether only the library will ever use the connection, so that its settings and
+   *     statements can outlast a transaction
+   */
+  SqliteSession(Connection connection, boolean isKept) {
+    this.connection = connection;
+    this.isKept = isKept;
+    this.statements = new StatementCache(connection);
+  }
 
-Connection connection() { return connection; }
+  Connection connection() {
+    return connection;
+  }
 
-StatementCache statements() { return statements; }
-
+  StatementCache statements() {
+    return statements;
+  }
 
   /**
    * Checks the version of SQLite, and turns on the write-ahead log, which is a lasting property of
@@ -91,24 +97,32 @@ StatementCache statements() { return statements; }
         SqlDialect.SQLITE, null, null, false, false, null, true, List.copyOf(warnings));
   }
 
-  /** Begins a transaction, unless the kind needs none. A writer waits for the write lock, and its commit is synced. */
-void begin(TransactionKind kind) throws SQLException {
-if (kind == TransactionKind.STATEMENT || kind == TransactionKind.READ) {
-restoreSettings();
-if (kind == TransactionKind.READ) { executeCached("BEGIN"); isOpen = true; }
-return;
-}
-if (!hasWriteSettings) { applyWriteSettings(); }
-isOpen = true;
-if (!isKept || kind == TransactionKind.STEP) {
-// The pool and the action must see that the connection is in a transaction.
-repeatWhileBusy(() -> connection.setAutoCommit(false));
-tryExecute("ROLLBACK");
-}
-repeatWhileBusy(() -> executeCached("BEGIN IMMEDIATE"));
-}
+  /**
+   * Begins a transaction, unless the kind needs none. A writer waits for the write lock, and its
+   * commit is synced.
+   */
+  void begin(TransactionKind kind) throws SQLException {
+    if (kind == TransactionKind.STATEMENT || kind == TransactionKind.READ) {
+      restoreSettings();
+      if (kind == TransactionKind.READ) {
+        isOpen = true;
+        executeCached("BEGIN");
+      }
+      return;
+    }
+    if (!hasWriteSettings) {
+      applyWriteSettings();
+    }
+    isOpen = true;
+    if (!isKept || kind == TransactionKind.STEP) {
+      // The pool and the action must see that the connection is in a transaction.
+      repeatWhileBusy(() -> connection.setAutoCommit(false));
+      tryExecute("ROLLBACK");
+    }
+    repeatWhileBusy(() -> executeCached("BEGIN IMMEDIATE"));
+  }
 
-private void applyWriteSettings() throws SQLException {
+  private void applyWriteSettings() throws SQLException {
     int synchronous = setting("synchronous");
     if (synchronous < SYNC_FULL) {
       // OFF is not restored, because a checkpoint without syncs can lose earlier commits.
@@ -121,30 +135,37 @@ private void applyWriteSettings() throws SQLException {
     // SQLite's own wait tries only ten times a second, and would rarely get its turn beside a busy
     // process.
     restoringStatements.add("PRAGMA busy_timeout = " + setting("busy_timeout"));
-    execute("PRAGMA busy_timeout = 0"); hasWriteSettings = true;
+    execute("PRAGMA busy_timeout = 0");
+    hasWriteSettings = true;
   }
 
   /** Waits for the write lock in a transaction that the application has begun. */
   void lockForWriting() throws SQLException {
-if (beginIfNone()) {
-execute("ROLLBACK");
-throw new SQLException("SQLite has already rolled back the transaction after an error", "25000");
-}
+    if (beginIfNone()) {
+      execute("ROLLBACK");
+      throw new SQLException(
+          "SQLite has already rolled back the transaction after an error", "25000");
+    }
     repeatWhileBusy(() -> execute("DELETE FROM durable_schema WHERE FALSE"));
   }
 
-  /** Begins a transaction, or returns false if one is open. The driver does not know whether one is. */
-boolean beginIfNone() { return tryExecute("BEGIN"); }
+  /**
+   * Begins a transaction, or returns false if one is open. The driver does not know whether one is.
+   */
+  boolean beginIfNone() {
+    return tryExecute("BEGIN");
+  }
 
-/** Returns the path of the main file of a connection to SQLite. */
-static @Nullable String fileOf(Connection connection) throws SQLException {
-// Unlike a query, the pragma takes no snapshot, which could make a later write fail.
-try (Statement statement = connection.createStatement(); ResultSet main = statement.executeQuery("PRAGMA database_list")) {
-return main.next() ? main.getString("file") : null;
-}
-}
+  /** Returns the path of the main file of a connection to SQLite. */
+  static @Nullable String fileOf(Connection connection) throws SQLException {
+    // Unlike a query, the pragma takes no snapshot, which could make a later write fail.
+    try (Statement statement = connection.createStatement();
+        ResultSet main = statement.executeQuery("PRAGMA database_list")) {
+      return main.next() ? main.getString("file") : null;
+    }
+  }
 
-void commit() throws SQLException {
+  void commit() throws SQLException {
     if (connection.getAutoCommit()) {
       executeCached("COMMIT");
     } else {
@@ -173,18 +194,26 @@ void commit() throws SQLException {
       }
     }
     isOpen = false;
-if (!isKept) { statements.clear(); restoreSettings(); }
-}
+    if (!isKept) {
+      statements.clear();
+      restoreSettings();
+    }
+  }
 
-private void restoreSettings() throws SQLException {
-hasWriteSettings = false;
-while (!restoringStatements.isEmpty()) { execute(restoringStatements.removeLast()); }
-}
+  private void restoreSettings() throws SQLException {
+    hasWriteSettings = false;
+    while (!restoringStatements.isEmpty()) {
+      execute(restoringStatements.removeLast());
+    }
+  }
 
-/** Runs a frequent statement. It must not be a pragma, because many pragmas take effect when they are compiled. */
-private void executeCached(String sql) throws SQLException {
-int unused = statements.use(sql, StatementCache::update);
-}
+  /**
+   * Runs a frequent statement. It must not be a pragma, because many pragmas take effect when they
+   * are compiled.
+   */
+  private void executeCached(String sql) throws SQLException {
+    int unused = statements.use(sql, StatementCache::update);
+  }
 
   private int setting(String name) throws SQLException {
     try (Statement statement = connection.createStatement();

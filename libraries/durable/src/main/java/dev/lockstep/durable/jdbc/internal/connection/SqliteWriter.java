@@ -120,14 +120,16 @@ public final class SqliteWriter {
 
   private <T> T applyInGroup(Group group, BorrowedConnection.Work<T> work) throws SQLException {
     if (group.size == 0) {
-// The first member needs no savepoint, because closing its connection rolls back.
-try { return work.apply(group.borrowed); } catch (SQLException | RuntimeException | Error e) {
-open = null;
-group.committed.complete(false);
-throw e;
-}
-}
-Connection connection = group.borrowed.connection();
+      // The first member needs no savepoint, because closing its connection rolls back.
+      try {
+        return work.apply(group.borrowed);
+      } catch (SQLException | RuntimeException | Error e) {
+        open = null;
+        group.committed.complete(false);
+        throw e;
+      }
+    }
+    Connection connection = group.borrowed.connection();
     // The names differ, so that a rollback can never reach the savepoint of an earlier member.
     String savepoint = "member_" + group.size;
     try {

@@ -7,7 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * The most recently used statements of a connection to SQLite, whose driver caches none. Compiling a statement takes longer than running it. This class is not thread-safe.
+ * The most recently used statements of a connection to SQLite, whose driver caches none. Compiling
+ * a statement takes longer than running it. This class is not thread-safe.
  */
 public final class StatementCache {
 
@@ -47,7 +48,8 @@ public final class StatementCache {
   }
 
   /**
-   * Runs a statement that has no result set, and returns the number of changed rows. After {@code executeUpdate}, the driver would query the generated key, and leave that query open.
+   * Runs a statement that has no result set, and returns the number of changed rows. After {@code
+   * executeUpdate}, the driver would query the generated key, and leave that query open.
    */
   public static int update(PreparedStatement statement) throws SQLException {
     statement.addBatch();

@@ -5,8 +5,6 @@ import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
 import dev.lockstep.durable.execution.Execution;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -130,53 +128,57 @@ public record ExecutionRows(TableAccess tables) {
   }
 
   private Head head(String id, String sql, Object... arguments) throws SQLException {
-    return tables.query(sql, row -> {
-      if (!row.next()) {
-        return new Head(null, 0);
-      }
-      Promise promise =
-          new Promise(
-              PromiseState.valueOf(row.getString(5)),
-              TableAccess.value(row.getString(6)),
-              row.getLong(7),
-              false,
-              row.getLong(8));
-      Execution execution =
-          new Execution(
-              promise,
-              List.of(),
-              TaskState.valueOf(row.getString(9)),
-              row.getInt(10),
-              Collections.emptySortedSet());
-      StoredExecution.Bookkeeping care =
-          new StoredExecution.Bookkeeping(
-              row.getLong(11),
-              row.getString(12),
-              row.getLong(13),
-              row.getString(14),
-              row.getBoolean(15),
-              row.getInt(16),
-              row.getInt(17),
-              row.getInt(18));
-      return new Head(
-          new StoredExecution(
-              id,
-              new StoredExecution.Origin(
-                  row.getString(1),
-                  row.getString(2),
-                  row.getString(3),
-                  row.getBoolean(4),
-                  row.getString(19),
-                  row.getString(20),
-                  row.getString(21),
-                  row.getLong(22),
-                  row.getString(23),
-                  row.getLong(24)),
-              execution,
-              care,
-              row.getLong(25),
-              row.getLong(26)),
-          row.getLong(27));}, arguments);
+    return tables.query(
+        sql,
+        row -> {
+          if (!row.next()) {
+            return new Head(null, 0);
+          }
+          Promise promise =
+              new Promise(
+                  PromiseState.valueOf(row.getString(5)),
+                  TableAccess.value(row.getString(6)),
+                  row.getLong(7),
+                  false,
+                  row.getLong(8));
+          Execution execution =
+              new Execution(
+                  promise,
+                  List.of(),
+                  TaskState.valueOf(row.getString(9)),
+                  row.getInt(10),
+                  Collections.emptySortedSet());
+          StoredExecution.Bookkeeping care =
+              new StoredExecution.Bookkeeping(
+                  row.getLong(11),
+                  row.getString(12),
+                  row.getLong(13),
+                  row.getString(14),
+                  row.getBoolean(15),
+                  row.getInt(16),
+                  row.getInt(17),
+                  row.getInt(18));
+          return new Head(
+              new StoredExecution(
+                  id,
+                  new StoredExecution.Origin(
+                      row.getString(1),
+                      row.getString(2),
+                      row.getString(3),
+                      row.getBoolean(4),
+                      row.getString(19),
+                      row.getString(20),
+                      row.getString(21),
+                      row.getLong(22),
+                      row.getString(23),
+                      row.getLong(24)),
+                  execution,
+                  care,
+                  row.getLong(25),
+                  row.getLong(26)),
+              row.getLong(27));
+        },
+        arguments);
   }
 
   /**
@@ -202,14 +204,18 @@ public record ExecutionRows(TableAccess tables) {
     values.addAll(mutableValues(row));
     String placeholders = TableAccess.placeholders(values.size());
     String source = "VALUES (" + placeholders + ")";
-// For a query on the same table, SQLite would create a temporary table.
-if (tables.dialect() != SqlDialect.SQLITE) { source = "SELECT " + placeholders + UNLESS_TAKEN; values.add(row.id()); }
-boolean isNew =
+    // For a query on the same table, SQLite would create a temporary table.
+    if (tables.dialect() != SqlDialect.SQLITE) {
+      source = "SELECT " + placeholders + UNLESS_TAKEN;
+      values.add(row.id());
+    }
+    boolean isNew =
         tables.insertIfAbsent(
             "INSERT INTO durable_execution (id, program, program_version, input, recorded,"
                 + " queue, parent, parent_step, parent_started_at, fork_of, deadline, started_at, "
                 + String.join(", ", MUTABLE_COLUMNS)
-                + ") " + source,
+                + ") "
+                + source,
             values.toArray());
     if (!isNew) {
       return false;

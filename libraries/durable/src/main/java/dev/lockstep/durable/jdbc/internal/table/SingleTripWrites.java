@@ -4,8 +4,6 @@ import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.Value;
 import dev.lockstep.durable.execution.Execution;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +23,8 @@ public record SingleTripWrites(TableAccess tables) {
    * same id. The parameters are the id, the revision, the start time and the worker.
    */
   private static final String IF_UNCHANGED =
-      " WHERE e.id = ? AND e.revisions = ? AND e.started_at = ? AND e.worker = ? AND e.deadline > at";
+      " WHERE e.id = ? AND e.revisions = ? AND e.started_at = ? AND e.worker = ? AND e.deadline >"
+          + " at";
 
   /**
    * Inserts an execution that has just started.
@@ -35,11 +34,13 @@ public record SingleTripWrites(TableAccess tables) {
    */
   public OptionalLong insertNow(StoredExecution row) throws SQLException {
     if (tables.dialect() == SqlDialect.SQLITE) {
-// For the statement below, SQLite would create two temporary tables.
-long time = tables.time();
-return tables.executions().insert(row.withAbsoluteTimes(time)) ? OptionalLong.of(time) : OptionalLong.empty();
-}
-Execution execution = row.execution();
+      // For the statement below, SQLite would create two temporary tables.
+      long time = tables.time();
+      return tables.executions().insert(row.withAbsoluteTimes(time))
+          ? OptionalLong.of(time)
+          : OptionalLong.empty();
+    }
+    Execution execution = row.execution();
     StoredExecution.Bookkeeping care = row.care();
     String lease = care.leaseUntil() == 0 ? "?" : "? + t.at";
     return executeReturningTime(
@@ -156,7 +157,7 @@ Execution execution = row.execution();
       StoredExecution known, long after, int i, StepName name, PromiseState state, Value value)
       throws SQLException {
     // A subquery for the time would make SQLite create a temporary table.
-List<Long> time =
+    List<Long> time =
         tables.list(
             "SELECT MAX(" + tables.now() + ", ?) AS at FROM durable_execution e" + IF_UNCHANGED,
             row -> row.getLong(1),
@@ -190,6 +191,9 @@ List<Long> time =
    */
   private OptionalLong executeReturningTime(String sql, @Nullable Object... arguments)
       throws SQLException {
-    return tables.query(sql + tables.dialect().synchronousCommitColumn(), rows -> rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty(), arguments);
+    return tables.query(
+        sql + tables.dialect().synchronousCommitColumn(),
+        rows -> rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty(),
+        arguments);
   }
 }

@@ -4,8 +4,6 @@ import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.execution.Execution;
 import dev.lockstep.durable.execution.ProgramStep;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
@@ -132,24 +130,28 @@ public record StepRows(TableAccess tables) {
   private SortedMap<Integer, ProgramStep> steps(
       String sql, SortedSet<Integer> awaited, Object... arguments) throws SQLException {
     SortedMap<Integer, ProgramStep> steps = new TreeMap<>();
-    return tables.query(sql, rows -> {
-      while (rows.next()) {
-        String name = rows.getString(2).toLowerCase(Locale.ROOT) + " " + rows.getString(3);
-        steps.put(
-            rows.getInt(1),
-            new ProgramStep(
-                name,
-                new Promise(
-                    PromiseState.valueOf(rows.getString(4)),
-                    TableAccess.value(rows.getString(5)),
-                    rows.getLong(6),
-                    rows.getBoolean(7),
-                    rows.getLong(8))));
-        if (rows.getBoolean(9)) {
-          awaited.add(rows.getInt(1));
-        }
-      }
-    return steps;}, arguments);
+    return tables.query(
+        sql,
+        rows -> {
+          while (rows.next()) {
+            String name = rows.getString(2).toLowerCase(Locale.ROOT) + " " + rows.getString(3);
+            steps.put(
+                rows.getInt(1),
+                new ProgramStep(
+                    name,
+                    new Promise(
+                        PromiseState.valueOf(rows.getString(4)),
+                        TableAccess.value(rows.getString(5)),
+                        rows.getLong(6),
+                        rows.getBoolean(7),
+                        rows.getLong(8))));
+            if (rows.getBoolean(9)) {
+              awaited.add(rows.getInt(1));
+            }
+          }
+          return steps;
+        },
+        arguments);
   }
 
   void insertStep(String id, int i, Execution execution) throws SQLException {

@@ -1,10 +1,10 @@
 package dev.lockstep.durable.jdbc.internal.table;
 
-import dev.lockstep.durable.jdbc.internal.connection.StatementCache;
 import dev.lockstep.durable.Value;
 import dev.lockstep.durable.jdbc.internal.connection.BorrowedConnection;
 import dev.lockstep.durable.jdbc.internal.connection.ChunkedUpload;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
+import dev.lockstep.durable.jdbc.internal.connection.StatementCache;
 import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -119,7 +119,12 @@ public final class TableAccess {
 
   /** Sets up a modifying transaction, and returns the database's current time. */
   public long time() throws SQLException {
-    return query(changeSettings() + "SELECT " + now + synchronousCommitColumn(), rows -> { rows.next(); return rows.getLong(1); });
+    return query(
+        changeSettings() + "SELECT " + now + synchronousCommitColumn(),
+        rows -> {
+          rows.next();
+          return rows.getLong(1);
+        });
   }
 
   /**
@@ -178,15 +183,36 @@ public final class TableAccess {
   /** Runs a query, and returns a mutable list with the result of {@code reader} for each row. */
   public <T> List<T> list(String sql, SqlWork<ResultSet, T> reader, Object... arguments)
       throws SQLException {
-    return query(sql, rows -> { List<T> found = new ArrayList<>(); while (rows.next()) { found.add(reader.apply(rows)); } return found; }, arguments);
-}
+    return query(
+        sql,
+        rows -> {
+          List<T> found = new ArrayList<>();
+          while (rows.next()) {
+            found.add(reader.apply(rows));
+          }
+          return found;
+        },
+        arguments);
+  }
 
-/** Runs a query, which may follow PostgreSQL's settings, and passes its whole result to {@code reader}. */
-<T> T query(String sql, SqlWork<ResultSet, T> reader, @Nullable Object... arguments) throws SQLException {
-return withStatement(sql, select -> {
-try (ResultSet rows = dialect == SqlDialect.POSTGRESQL ? SqlDialect.firstRows(select) : select.executeQuery()) { return reader.apply(rows); }
-}, arguments);
-}
+  /**
+   * Runs a query, which may follow PostgreSQL's settings, and passes its whole result to {@code
+   * reader}.
+   */
+  <T> T query(String sql, SqlWork<ResultSet, T> reader, @Nullable Object... arguments)
+      throws SQLException {
+    return withStatement(
+        sql,
+        select -> {
+          try (ResultSet rows =
+              dialect == SqlDialect.POSTGRESQL
+                  ? SqlDialect.firstRows(select)
+                  : select.executeQuery()) {
+            return reader.apply(rows);
+          }
+        },
+        arguments);
+  }
 
   void execute(List<String> statements) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -214,10 +240,15 @@ try (ResultSet rows = dialect == SqlDialect.POSTGRESQL ? SqlDialect.firstRows(se
   }
 
   int update(String sql, @Nullable Object... arguments) throws SQLException {
-    return withStatement(sql, update -> dialect == SqlDialect.SQLITE ? StatementCache.update(update) : update.executeUpdate(), arguments);
+    return withStatement(
+        sql,
+        update ->
+            dialect == SqlDialect.SQLITE ? StatementCache.update(update) : update.executeUpdate(),
+        arguments);
   }
 
-  private <T> T withStatement(String sql, StatementCache.Use<T> use, @Nullable Object... arguments) throws SQLException {
+  private <T> T withStatement(String sql, StatementCache.Use<T> use, @Nullable Object... arguments)
+      throws SQLException {
     ChunkedUpload.Sql sent = new ChunkedUpload.Sql(sql, Arrays.asList(arguments));
     if (dialect == SqlDialect.POSTGRESQL
         && !borrowed.isJoined()
@@ -229,10 +260,12 @@ try (ResultSet rows = dialect == SqlDialect.POSTGRESQL ? SqlDialect.firstRows(se
       sent = new ChunkedUpload(borrowed).uploadLongArguments(sent);
     }
     ChunkedUpload.Sql complete = sent;
-return borrowed.withStatement(qualified(sent.text()), statement -> use.apply(bind(statement, complete)));
-}
+    return borrowed.withStatement(
+        qualified(sent.text()), statement -> use.apply(bind(statement, complete)));
+  }
 
-private PreparedStatement bind(PreparedStatement statement, ChunkedUpload.Sql sent) throws SQLException {
+  private PreparedStatement bind(PreparedStatement statement, ChunkedUpload.Sql sent)
+      throws SQLException {
     long length = 0;
     for (int i = 0; i < sent.arguments().size(); i++) {
       Object argument = sent.arguments().get(i);

@@ -1,7 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.table;
 
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -110,18 +109,21 @@ public record TableCopier(TableAccess source, TableAccess target, UnaryOperator<
 
   private Table table(String name, String key) throws SQLException {
     List<Column> columns = new ArrayList<>();
-    return target.query("SELECT * FROM " + name + " WHERE FALSE", none -> {
-      ResultSetMetaData metadata = none.getMetaData();
-      for (int i = 1; i <= metadata.getColumnCount(); i++) {
-        String column = metadata.getColumnName(i).toLowerCase(Locale.ROOT);
-        // The target numbers the events itself. Only their order within an execution matters.
-        if (!column.equals("seq")) {
-          columns.add(new Column(column, metadata.getColumnType(i)));
-        }
-      }
-    String names = String.join(", ", columns.stream().map(Column::name).toList());
-    String values = TableAccess.placeholders(columns.size());
-    return new Table(
-        name, key, columns, "INSERT INTO %s (%s) VALUES (%s)".formatted(name, names, values));});
+    return target.query(
+        "SELECT * FROM " + name + " WHERE FALSE",
+        none -> {
+          ResultSetMetaData metadata = none.getMetaData();
+          for (int i = 1; i <= metadata.getColumnCount(); i++) {
+            String column = metadata.getColumnName(i).toLowerCase(Locale.ROOT);
+            // The target numbers the events itself. Only their order within an execution matters.
+            if (!column.equals("seq")) {
+              columns.add(new Column(column, metadata.getColumnType(i)));
+            }
+          }
+          String names = String.join(", ", columns.stream().map(Column::name).toList());
+          String values = TableAccess.placeholders(columns.size());
+          return new Table(
+              name, key, columns, "INSERT INTO %s (%s) VALUES (%s)".formatted(name, names, values));
+        });
   }
 }
