@@ -3,6 +3,7 @@ package dev.lockstep.tlc;
 import static dev.lockstep.tlc.TestJars.origin;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -48,7 +49,7 @@ class TlcClassLoaderTest {
     for (Path path :
         List.of(
             jar,
-            origin(Value.class),
+            origin(Value.class), origin(Diagnostic.class),
             origin(TLC.class),
             origin(ClassReader.class),
             origin(NullMarked.class))) {
