@@ -49,7 +49,8 @@ class TlcClassLoaderTest {
     for (Path path :
         List.of(
             jar,
-            origin(Value.class), origin(Diagnostic.class),
+            origin(Value.class),
+            origin(Diagnostic.class),
             origin(TLC.class),
             origin(ClassReader.class),
             origin(NullMarked.class))) {

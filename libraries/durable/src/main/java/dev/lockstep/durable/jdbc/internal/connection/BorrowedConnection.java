@@ -130,7 +130,7 @@ public final class BorrowedConnection implements AutoCloseable {
   }
 
   /**
-   * Wraps the connection of a transaction that somebody else has begun, and will end.
+   * Wraps the connection of a transaction that the caller has begun, and will end.
    *
    * @param execution the execution that this transaction is already changing, or null
    */
