@@ -3,6 +3,7 @@ package dev.lockstep.history;
 import java.io.IOException;
 import java.io.Reader;
 import org.jspecify.annotations.Nullable;
+import us.bpsm.edn.EdnSyntaxException;
 import us.bpsm.edn.Tag;
 import us.bpsm.edn.parser.Parseable;
 import us.bpsm.edn.parser.Parser;
@@ -151,6 +152,10 @@ final class ClojureCharSource implements Parseable {
       return replacement.charAt(replacementPosition++);
     }
     int c = take();
+    if (c == '\r' && !inString && peek() != '\n') {
+      // A carriage return alone also ends a line, and with it a comment.
+      c = '\n';
+    }
     if (escaped) {
       escaped = false;
     } else if (inString) {
@@ -177,6 +182,8 @@ final class ClojureCharSource implements Parseable {
         inString = true;
         length = 0;
       }
+      // The parser would skip zero bytes as whitespace, although they may have replaced events.
+      case '\0' -> throw new EdnSyntaxException("there are zero bytes here, as after a crash or a change of encoding");
       case ';' -> inComment = true;
       case '\\' -> escaped = true;
       case '(', '[', '{' -> {

@@ -92,9 +92,9 @@ final class EdnValueConverter {
       // A map becomes a single Word, in the format that PrintedMapParser reads.
       case Map<?, ?> map -> {
         List<String> members = new ArrayList<>();
-        map.forEach(
-            (name, member) ->
-                members.add(convert(name, depth + 1) + " " + convert(member, depth + 1)));
+        for (Map.Entry<?, ?> member : map.entrySet()) {
+ members.add(convert(member.getKey(), depth + 1) + " " + convert(member.getValue(), depth + 1));
+}
         members.sort(null);
         yield new Value.Word("{" + String.join(", ", members) + "}");
       }

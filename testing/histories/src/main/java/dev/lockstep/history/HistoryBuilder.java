@@ -437,7 +437,7 @@ final class HistoryBuilder {
     throw problem(
         "the event has no key",
         keys == Keys.PAIR
-            ? "With --independent every value is a pair [key value]."
+            ? "With --independent every value is a pair [key value]. Invoke a read with [key nil]."
             : "Say which key it was, \"key\": \"a\", or make the value a pair [key value].");
   }
 

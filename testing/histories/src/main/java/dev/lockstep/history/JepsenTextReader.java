@@ -6,6 +6,7 @@ import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,6 +47,9 @@ final class JepsenTextReader {
   private static final Pattern START_OF_EVENT =
       Pattern.compile("\\s*+(?:\\d++|:[a-z]*+)\\s*+(?::[a-z]*+)?");
 
+  /** Matches the zero bytes that a crash leaves, and a line of UTF-16 that is read as UTF-8. */
+  private static final Pattern ZERO_BYTES = Pattern.compile("^\\x00|\\x00{16}");
+
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*+m");
 
   private static final String HINT =
@@ -85,6 +89,7 @@ final class JepsenTextReader {
   private void readLines(BufferedReader reader, LastCharacterReader end)
       throws HistoryException, IOException {
     boolean isLog = false;
+    boolean hasUnreadableLine = false;
     int events = 0;
     int others = 0;
     int firstOther = 0;
@@ -97,6 +102,11 @@ final class JepsenTextReader {
       next = reader.readLine();
       boolean mayBeCut = next == null && end.last != '\n' && end.last != '\r';
       String line = read.indexOf('\033') < 0 ? read : COLOUR.matcher(read).replaceAll("");
+      if (!hasUnreadableLine && isUnreadable(line)) {
+        hasUnreadableLine = true;
+        String reason = "line %d has zero bytes or another encoding than the first line, so events may be lost. Repair or remove it";
+        builder.addNote(LogNote.Kind.DAMAGED_ANSWER.note(reason.formatted(number), number));
+      }
       Matcher event = EVENT.matcher(line);
       isLog |= LOGGER_LINE.matcher(line).matches();
       last = null;
@@ -156,9 +166,17 @@ final class JepsenTextReader {
   private boolean hasTruncatedValue(HistoryEvent event) {
     String value = String.valueOf(event.value());
     return Stream.concat(
-            Stream.of("nil", "true", "false"),
+            Stream.of("nil", "true", "false", "-1"),
             builder.openArgument(event.process()).map(Value::toString).stream())
         .anyMatch(whole -> whole.length() > value.length() && whole.startsWith(value));
+  }
+
+  /** Returns whether a line has zero bytes, or events in UTF-8 that were read as UTF-16. */
+  private static boolean isUnreadable(String line) {
+    return (line.indexOf('\0') >= 0 && ZERO_BYTES.matcher(line).find())
+        || (!line.isEmpty() && line.charAt(0) > 0xFF
+            && Stream.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
+                .anyMatch(wide -> hasEvent(new String(line.getBytes(wide), StandardCharsets.UTF_8))));
   }
 
   private void noteDamage(int number) {

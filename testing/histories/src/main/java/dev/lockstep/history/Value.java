@@ -3,9 +3,8 @@ package dev.lockstep.history;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 /**
  * A JSON or EDN value from a log. Values of different types are never equal: {@code 1} differs from
@@ -118,7 +117,12 @@ public sealed interface Value {
 
     @Override
     public String toString() {
-      return elements.stream().map(Objects::toString).collect(Collectors.joining(" ", "[", "]"));
+      // A stream would need too much of the stack for deeply nested lists.
+      StringJoiner text = new StringJoiner(" ", "[", "]");
+      for (Value element : elements) {
+        text.add(element.toString());
+      }
+      return text.toString();
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /**
@@ -139,8 +140,11 @@ final class TimelineJson {
 
   private static String last(Value.Sequence list, int maxElements, Function<Value, String> text) {
     int size = list.elements().size();
-    return list.elements().subList(Math.max(0, size - maxElements), size).stream()
-        .map(text)
-        .collect(Collectors.joining(" ", size > maxElements ? "… " : "", ""));
+    // A stream would need too much of the stack for deeply nested lists.
+    StringJoiner joined = new StringJoiner(" ", size > maxElements ? "… " : "", "");
+    for (Value element : list.elements().subList(Math.max(0, size - maxElements), size)) {
+      joined.add(text.apply(element));
+    }
+    return joined.toString();
   }
 }

@@ -31,7 +31,7 @@ public final class PairedValues {
   public static <E extends Exception> void rejectIfMisread(
       History history, GuessCheck.Checker<HistoryVerdict, E> check) throws HistoryException, E {
     List<Operation> operations = history.operations();
-    if (!operations.stream().allMatch(one -> one.key().isNil() && isPair(one.argument()))) {
+    if (!operations.stream().allMatch(one -> one.key().isNil() && (isPair(one.argument()) || isPlainRead(one)))) {
       return;
     }
     Operation evidence =
@@ -83,8 +83,9 @@ public final class PairedValues {
     List<Operation> split = history.operations().stream().map(PairedValues::split).toList();
     try {
       return check.apply(history) == HistoryVerdict.HOLDS
-          && check.apply(new History(history.name(), split, history.skipped(), history.warnings()))
-              == HistoryVerdict.HOLDS;
+          // A read that names no key leaves only one way to check the history.
+          && (history.operations().stream().anyMatch(PairedValues::isPlainRead) || check.apply(new History(history.name(), split, history.skipped(), history.warnings()))
+              == HistoryVerdict.HOLDS);
     } catch (HistoryException invalidInOneWay) {
       return false;
     }
@@ -103,6 +104,10 @@ public final class PairedValues {
         one.returned(),
         one.invokedLine(),
         one.returnedLine());
+  }
+
+  private static boolean isPlainRead(Operation one) {
+    return one.argument().isNil() && valuesOf(one).allMatch(PairedValues::isPair);
   }
 
   private static boolean isPair(Value value) {

@@ -24,6 +24,7 @@ import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.workload.WorkloadChecker;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -278,6 +279,58 @@ class HistoryRequestTest {
         .contains("--independent");
     assertThat(TestHistories.rejection(() -> model.released().apply(history)).hint())
         .contains("Keys.PAIR");
+  }
+
+  @Test
+  void a_cas_shows_the_keys_although_reads_are_invoked_with_nil() {
+    Subject model = object(Model.CAS_REGISTER, "cas;[7 [1 2]];[7 [1 2]]", "read;nil;[7 2]");
+    String log = call(0, "write;[7 1];[7 1]", 1, 2) + call(0, model.update(), 3, 4) + call(0, model.observation(), 5, 6);
+
+    assertThat(TestHistories.rejection(() -> model.outcome(log)).hint()).contains("--independent");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r"})
+  void a_comment_ends_with_its_line(String lineEnd) throws Exception {
+    String log = call(0, "write;1;1", 1, 2) + "; healed\n" + call(1, "read;nil;2", 3, 4);
+
+    assertThat(readText(log.replace("\n", lineEnd))).isEqualTo(readText(log));
+  }
+
+  @Test
+  void zero_bytes_in_the_place_of_events_are_not_skipped() throws Exception {
+    String zeros = "\0".repeat(64);
+    String edn = call(0, "write;1;1", 1, 2) + zeros + call(1, "read;nil;1", 3, 4);
+    String log = "INFO 0 :invoke :read nil\nINFO 0 :ok :read nil\n";
+
+    assertThat(TestHistories.rejection(() -> readText(edn)).problem()).contains("zero bytes");
+    assertThat(REGISTER.outcome(log + "INFO " + zeros + log)).isEqualTo(INCONCLUSIVE);
+    assertThat(REGISTER.outcome(log + "INFO got a\0b\n" + log)).isEqualTo(HOLDS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8, UTF-16LE", "UTF-8, UTF-16BE", "UTF-16LE, UTF-8", "UTF-16BE, UTF-8"})
+  void events_in_a_second_encoding_are_not_skipped(Charset first, Charset second) throws Exception {
+    String log = "INFO 0 :invoke :read nil\nINFO 0 :ok :read nil\n";
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.write(log.getBytes(first));
+    bytes.write(log.getBytes(second));
+
+    assertThat(REGISTER.check(TestHistories.read(Keys.FIELD, bytes.toByteArray())).assessment().outcome())
+        .isEqualTo(INCONCLUSIVE);
+  }
+
+  @Test
+  void a_log_may_be_cut_off_after_a_minus_sign() throws Exception {
+    assertThat(PN_COUNTER.outcome("0 :invoke :read nil\n0 :ok :read -")).isEqualTo(INCONCLUSIVE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[, ]", "'#{', }", "'{:a ', }"})
+  void values_may_be_nested_up_to_the_limit(String open, String close) throws Exception {
+    String value = open.repeat(999) + "1" + close.repeat(999);
+
+    assertThat(REGISTER.check(readText(call(0, "read;nil;" + value, 1, 2))).text()).contains("violated");
   }
 
   @Test
