@@ -183,7 +183,9 @@ final class ClojureCharSource implements Parseable {
         length = 0;
       }
       // The parser would skip zero bytes as whitespace, although they may have replaced events.
-      case '\0' -> throw new EdnSyntaxException("there are zero bytes here, as after a crash or a change of encoding");
+      case '\0' ->
+          throw new EdnSyntaxException(
+              "there are zero bytes here, as after a crash or a change of encoding");
       case ';' -> inComment = true;
       case '\\' -> escaped = true;
       case '(', '[', '{' -> {

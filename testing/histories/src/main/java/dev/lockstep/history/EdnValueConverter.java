@@ -93,8 +93,9 @@ final class EdnValueConverter {
       case Map<?, ?> map -> {
         List<String> members = new ArrayList<>();
         for (Map.Entry<?, ?> member : map.entrySet()) {
- members.add(convert(member.getKey(), depth + 1) + " " + convert(member.getValue(), depth + 1));
-}
+          members.add(
+              convert(member.getKey(), depth + 1) + " " + convert(member.getValue(), depth + 1));
+        }
         members.sort(null);
         yield new Value.Word("{" + String.join(", ", members) + "}");
       }

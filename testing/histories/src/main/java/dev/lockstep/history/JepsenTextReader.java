@@ -104,8 +104,11 @@ final class JepsenTextReader {
       String line = read.indexOf('\033') < 0 ? read : COLOUR.matcher(read).replaceAll("");
       if (!hasUnreadableLine && isUnreadable(line)) {
         hasUnreadableLine = true;
-        String reason = "line %d has zero bytes or another encoding than the first line, so events may be lost. Repair or remove it";
-        builder.addNote(LogNote.Kind.DAMAGED_ANSWER.note(reason.formatted(number), number));
+        String reason =
+            ("line %d has zero bytes or another encoding than the first line, so events may be"
+                 + " lost. Repair or remove it")
+                .formatted(number);
+        builder.addNote(LogNote.Kind.DAMAGED_ANSWER.note(reason, number));
       }
       Matcher event = EVENT.matcher(line);
       isLog |= LOGGER_LINE.matcher(line).matches();
@@ -174,9 +177,11 @@ final class JepsenTextReader {
   /** Returns whether a line has zero bytes, or events in UTF-8 that were read as UTF-16. */
   private static boolean isUnreadable(String line) {
     return (line.indexOf('\0') >= 0 && ZERO_BYTES.matcher(line).find())
-        || (!line.isEmpty() && line.charAt(0) > 0xFF
+        || (!line.isEmpty()
+            && line.charAt(0) > 0xFF
             && Stream.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
-                .anyMatch(wide -> hasEvent(new String(line.getBytes(wide), StandardCharsets.UTF_8))));
+                .anyMatch(
+                    wide -> hasEvent(new String(line.getBytes(wide), StandardCharsets.UTF_8))));
   }
 
   private void noteDamage(int number) {

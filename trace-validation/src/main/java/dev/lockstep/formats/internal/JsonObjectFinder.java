@@ -190,5 +190,6 @@ final class JsonObjectFinder {
                       "this line has a field of an event outside of any JSON object; if the"
                           + " event was cut off or broken up, repair or remove it"));
     }
+    reading.reportGap(line.withText(text, -1));
   }
 }

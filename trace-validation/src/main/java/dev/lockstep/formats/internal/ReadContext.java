@@ -2,6 +2,7 @@ package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.gap.GapMark;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,21 @@ record ReadContext(
       Optional<String> text = file.nextAsWritten();
       return text.isEmpty()
           ? Optional.empty()
-          : Optional.of(withoutZeros(LogLine.of(file.lineNumber(), text.get(), 0, Map.of())));
+          : Optional.of(
+              withoutGap(withoutZeros(LogLine.of(file.lineNumber(), text.get(), 0, Map.of()))));
     };
+  }
+
+  /** Reports and removes a gap mark, which a format other than JSON might take for a record. */
+  private LogLine withoutGap(LogLine line) {
+    return GapMark.isMark(line.text()) && reportGap(line) ? line.part(0, 0, Map.of()) : line;
+  }
+
+  /** Reports the gap mark in a line that is not a record, and returns whether there is one. */
+  boolean reportGap(LogLine line) {
+    Optional<String> cause = GapMark.findCause(line.text());
+    cause.ifPresent(text -> guesses.reportDamage(line.number(), GapMark.problem(text)));
+    return cause.isPresent();
   }
 
   /**
@@ -83,6 +97,9 @@ record ReadContext(
 
   void skipOrReject(LogLine line, LogPosition position, String problem, @Nullable Throwable cause)
       throws TraceException {
+    if (reportGap(line)) {
+      return;
+    }
     if (!isMixed()) {
       throw fail(position, problem, cause);
     }

@@ -74,22 +74,46 @@ public final class RecordReader {
     if (records == null) {
       records = open();
     }
-    while (ready.isEmpty()) {
-      Optional<LogRecord> record = read(records);
-      if (record.isEmpty()) {
-        return record;
+    while (true) {
+      while (ready.isEmpty()) {
+        Optional<LogRecord> batch = read(records);
+        if (batch.isEmpty()) {
+          return batch;
+        }
+        hadRecord = true;
+        split(batch.get(), ready);
       }
-      hadRecord = true;
-      Json gap = record.get().fields().values().get(GapMark.FIELD);
-      if (gap == null) {
-        split(record.get(), ready);
-      } else {
-        reading
-            .guesses()
-            .reportDamage(record.get().line(), GapMark.problem(gap.asText().orElse("")));
+      LogRecord record = ready.remove();
+      Optional<String> cause = causeOfGap(record);
+      if (cause.isEmpty()) {
+        return Optional.of(record);
+      }
+      reading.guesses().reportDamage(record.line(), GapMark.problem(cause.get()));
+    }
+  }
+
+  /**
+   * Finds a gap mark in the place of an event. A collector wraps marks as it wraps events, so the
+   * mark may be anywhere on the path to an anchor. Elsewhere it is a value of the program.
+   */
+  private Optional<String> causeOfGap(LogRecord record) {
+    for (List<String> anchor : reading.shape().anchors()) {
+      for (int depth = 0; depth < anchor.size(); depth++) {
+        Optional<String> cause =
+            record.fields().at(anchor.subList(0, depth)).flatMap(RecordReader::causeOfMark);
+        if (cause.isPresent()) {
+          return cause;
+        }
       }
     }
-    return Optional.of(ready.remove());
+    return Optional.empty();
+  }
+
+  private static Optional<String> causeOfMark(Json value) {
+    return value instanceof Json.Fields fields
+        ? Optional.ofNullable(fields.values().get(GapMark.FIELD))
+            .map(cause -> cause.asText().orElse(""))
+        : value.asText().flatMap(GapMark::findCause);
   }
 
   /** Returns whether {@code record}, which was just read, is the first state of an ITF trace. */
@@ -147,13 +171,10 @@ public final class RecordReader {
   }
 
   private boolean hasEvent(LogRecord batch) throws TraceException {
-    if (batch.fields().values().containsKey(GapMark.FIELD)) {
-      return true;
-    }
     List<LogRecord> parts = new ArrayList<>();
     split(batch, parts);
     for (LogRecord part : parts) {
-      if (events.isEvent(part)) {
+      if (causeOfGap(part).isPresent() || events.isEvent(part)) {
         return true;
       }
     }

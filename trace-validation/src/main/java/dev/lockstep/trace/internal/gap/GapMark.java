@@ -1,6 +1,7 @@
 package dev.lockstep.trace.internal.gap;
 
 import dev.lockstep.common.internal.text.WarningPrinter;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The line <code>{"lockstep-gap":"CAUSE"}</code>, at which a run ends as inconclusive. */
@@ -12,7 +13,20 @@ public final class GapMark {
   private static final String START = "{\"" + FIELD + "\":";
   private static final Pattern WHOLE = Pattern.compile(Pattern.quote(START) + "\"[^\"]*+\"}\\s*+");
 
+  private static final Pattern CAUSE =
+      Pattern.compile("[{,]\\s*+\"" + FIELD + "\":\\s*+\"?([^\"]*+)");
+
   private GapMark() {}
+
+  /** Returns whether {@code line} is a mark and nothing else. */
+  public static boolean isMark(String line) {
+    return line.startsWith(START) && WHOLE.matcher(line).matches();
+  }
+
+  /** Returns the cause of a mark, which may be incomplete, in a text that is not a record. */
+  public static Optional<String> findCause(String text) {
+    return CAUSE.matcher(text).results().findFirst().map(mark -> mark.group(1));
+  }
 
   /** Returns the reason why the run cannot be checked from the mark on. */
   public static String problem(String cause) {

@@ -101,6 +101,34 @@ final class LostEventsTest {
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "name":"a","format":{"pattern":"did (?<a>.+)"} | did Up | GAP | 3
+          "name":"a","format":{"pattern":"did (?<a>.+)"} | did Up | INFO GAP | 3
+          "name":"a","format":{"pattern":"did (?<a>.+)"} | did Up | see lockstep-gap | 0
+          "name":"a","format":"logfmt" | a=Up | GAP | 3
+          "name":"a" | {"a":"Up"} | INFO {"b":GAP | 3
+          "name":"a" | {"a":"Up"} | {"lockstep-gap":"a wr | 3
+          "name":"a","where":{"a":"Up"} | {"a":"Up"} | INFO {"t":1} {"t":2,"lockstep-gap":"a | 3
+          "name":"m.a","where":{"m.a":"Up"} | {"m":{"a":"Up"}} | {"m":GAP} | 3
+          "name":"m.a","where":{"m.a":"Up"} | {"m":{"a":"Up"}} | {"m":"{\\"lockstep-gap\\":\\"\\"}"} | 3
+          "name":"m.a","where":{"m.a":"Up"} | {"m":{"a":"Up"}} | {"m":{"value":GAP}} | 0
+          "name":"m.*.a","where":{"m.*.a":"Up"} | {"m":[{"a":"Up"}]} | {"m":[GAP,{"a":"Up"}]} | 3
+          """)
+  void a_layout_skips_no_gap(String layout, String event, String next, int exitCode)
+      throws IOException {
+    CommandRun run =
+        run(
+            "validate --only-events",
+            "--mapping=" + write("m.json", "{\"lockstep-mapping\":1,\"layout\":{" + layout + "}}"),
+            write("a.log", event + "\n" + next.replace("GAP", GAP.strip()) + "\n"));
+
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+  }
+
   @Test
   void watch_names_the_gap() throws IOException {
     run("watch --idle-timeout=0", log("a", "Up1 gap Up2"))

@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /**
  * Writes the timeline data of one history for the page of {@code --report}, where {@code log.js}

@@ -31,7 +31,8 @@ public final class PairedValues {
   public static <E extends Exception> void rejectIfMisread(
       History history, GuessCheck.Checker<HistoryVerdict, E> check) throws HistoryException, E {
     List<Operation> operations = history.operations();
-    if (!operations.stream().allMatch(one -> one.key().isNil() && (isPair(one.argument()) || isPlainRead(one)))) {
+    if (!operations.stream()
+        .allMatch(one -> one.key().isNil() && (isPair(one.argument()) || isPlainRead(one)))) {
       return;
     }
     Operation evidence =
@@ -84,8 +85,10 @@ public final class PairedValues {
     try {
       return check.apply(history) == HistoryVerdict.HOLDS
           // A read that names no key leaves only one way to check the history.
-          && (history.operations().stream().anyMatch(PairedValues::isPlainRead) || check.apply(new History(history.name(), split, history.skipped(), history.warnings()))
-              == HistoryVerdict.HOLDS);
+          && (history.operations().stream().anyMatch(PairedValues::isPlainRead)
+              || check.apply(
+                      new History(history.name(), split, history.skipped(), history.warnings()))
+                  == HistoryVerdict.HOLDS);
     } catch (HistoryException invalidInOneWay) {
       return false;
     }

@@ -284,7 +284,10 @@ class HistoryRequestTest {
   @Test
   void a_cas_shows_the_keys_although_reads_are_invoked_with_nil() {
     Subject model = object(Model.CAS_REGISTER, "cas;[7 [1 2]];[7 [1 2]]", "read;nil;[7 2]");
-    String log = call(0, "write;[7 1];[7 1]", 1, 2) + call(0, model.update(), 3, 4) + call(0, model.observation(), 5, 6);
+    String log =
+        call(0, "write;[7 1];[7 1]", 1, 2)
+            + call(0, model.update(), 3, 4)
+            + call(0, model.observation(), 5, 6);
 
     assertThat(TestHistories.rejection(() -> model.outcome(log)).hint()).contains("--independent");
   }
@@ -316,7 +319,11 @@ class HistoryRequestTest {
     bytes.write(log.getBytes(first));
     bytes.write(log.getBytes(second));
 
-    assertThat(REGISTER.check(TestHistories.read(Keys.FIELD, bytes.toByteArray())).assessment().outcome())
+    assertThat(
+            REGISTER
+                .check(TestHistories.read(Keys.FIELD, bytes.toByteArray()))
+                .assessment()
+                .outcome())
         .isEqualTo(INCONCLUSIVE);
   }
 
@@ -330,7 +337,8 @@ class HistoryRequestTest {
   void values_may_be_nested_up_to_the_limit(String open, String close) throws Exception {
     String value = open.repeat(999) + "1" + close.repeat(999);
 
-    assertThat(REGISTER.check(readText(call(0, "read;nil;" + value, 1, 2))).text()).contains("violated");
+    assertThat(REGISTER.check(readText(call(0, "read;nil;" + value, 1, 2))).text())
+        .contains("violated");
   }
 
   @Test
