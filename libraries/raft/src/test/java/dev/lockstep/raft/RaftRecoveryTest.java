@@ -222,6 +222,36 @@ final class RaftRecoveryTest {
     assertThat(folder.resolve("new")).doesNotExist();
   }
 
+  @Test
+  void a_folder_without_an_identity_supplies_entries_only_to_its_own_cluster() throws IOException {
+    write(node("shop", "other"));
+    write(node("shop", "old"));
+    Path old = folder.resolve("old");
+    Path lagging = Files.createDirectory(folder.resolve("lagging"));
+    for (String name : contents(old).keySet()) {
+      Files.copy(old.resolve(name), lagging.resolve(name));
+    }
+    write(node("shop", "old"));
+    Files.delete(old.resolve("identity"));
+    Path log = old.resolve("%018d.log".formatted(1));
+    byte[] bytes = Files.readAllBytes(log);
+    Arrays.fill(bytes, 0, new String(bytes, StandardCharsets.ISO_8859_1).indexOf("<2>"), (byte) 0);
+    Files.write(log, bytes);
+    Path target = folder.resolve("new");
+
+    assertThatThrownBy(() -> recovery.recover(List.of(old, lagging), "a", target))
+        .hasMessageContainingAll("lost its identity", "acceptDamage()");
+    recovery.acceptDamage();
+    assertThatThrownBy(() -> recovery.recover(List.of(old, folder.resolve("other")), "a", target))
+        .hasMessageContaining("have different entries");
+    recovery.recover(List.of(old, lagging), "a", target);
+    assertThat(stateOf("new")).isEqualTo(GOLDEN_STATE.repeat(2));
+
+    Files.delete(log);
+    assertThatThrownBy(() -> recovery.recover(List.of(old, lagging), "a", folder.resolve("none")))
+        .hasMessageContaining("no entry links it");
+  }
+
   private long nextIndexIn(String directory) throws IOException {
     try (RaftNode node = node("shop", directory).start()) {
       node.submit("+".getBytes(UTF_8)).join();

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.lockstep.raft.internal.io.LogPosition;
 import dev.lockstep.raft.internal.storage.FolderScan;
 import dev.lockstep.raft.internal.storage.SalvagedEntry;
-import dev.lockstep.raft.internal.wire.EntryPayload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -133,13 +132,17 @@ final class EntryTree {
     return copies.navigableKeySet();
   }
 
+  boolean hasRequests(LogPosition entry) {
+    return requireNonNull(copies.get(entry)).entry().hasRequests();
+  }
+
   byte[] payload(LogPosition entry) throws IOException {
     Copy copy = requireNonNull(copies.get(entry));
     return copy.folder().payload(copy.entry());
   }
 
   /** Returns the log that ends with an entry that was added. */
-  Branch branchTo(LogPosition end) throws IOException {
+  Branch branchTo(LogPosition end) {
     Branch branch =
         new Branch(
             new TreeMap<>(Map.of(0L, 0L)), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
@@ -153,7 +156,7 @@ final class EntryTree {
   }
 
   /** Returns the last entry of the previous term, and records in the branch how certain that is. */
-  private LogPosition predecessor(LogPosition first, Branch branch) throws IOException {
+  private LogPosition predecessor(LogPosition first, Branch branch) {
     long index = first.index() - 1;
     Copy copy = copies.get(first);
     if (copy == null) {
@@ -163,7 +166,7 @@ final class EntryTree {
     if (entry.isLinked()) {
       return entry.previous();
     }
-    if (EntryPayload.isRequests(payload(first))) {
+    if (entry.hasRequests()) {
       // A term begins with an empty entry, so the missing entry has the same term.
       return likeliestAt(index - 1, first.term(), branch);
     }

@@ -49,7 +49,7 @@ final class MergedLog {
     base = chooseBase(folders);
   }
 
-  private EntryTree.Branch chooseBranch(NavigableSet<LogPosition> ends) throws IOException {
+  private EntryTree.Branch chooseBranch(NavigableSet<LogPosition> ends) {
     LogPosition committed = snapshots.lastKey();
     for (LogPosition end : ends.descendingSet()) {
       EntryTree.Branch candidate = tree.branchTo(end);
@@ -153,10 +153,9 @@ final class MergedLog {
     Map.Entry<LogPosition, byte[]> snapshot = snapshots.floorEntry(last);
     for (LogPosition entry :
         tree.intact().subSet(snapshot.getKey(), false, last, true).descendingSet()) {
-      byte[] payload = tree.payload(entry);
       if (branch.contains(entry)
-          && !EntryPayload.isRequests(payload)
-          && EntryPayload.decode(payload) instanceof EntryPayload.Members members) {
+          && !tree.hasRequests(entry)
+          && EntryPayload.decode(tree.payload(entry)) instanceof EntryPayload.Members members) {
         return Optional.of(members);
       }
     }

@@ -4,6 +4,7 @@ import dev.lockstep.parts.internal.LogWriters;
 import dev.lockstep.raft.internal.io.LogPosition;
 import dev.lockstep.raft.internal.peer.DiskIdentity;
 import dev.lockstep.raft.internal.storage.FolderScan;
+import dev.lockstep.raft.internal.storage.SalvagedEntry;
 import dev.lockstep.raft.internal.wire.ClientFrame;
 import dev.lockstep.raft.internal.wire.ClusterMember;
 import dev.lockstep.raft.internal.wire.EntryPayload;
@@ -33,7 +34,10 @@ final class SurvivingFolder {
   private final FolderScan scan;
   private final List<FolderScan> scans = new ArrayList<>();
   private final Optional<DiskIdentity> identity;
-  private final MergedLog log;
+  private final LogPosition snapshot;
+  private final LogPosition last;
+  private final LogPosition knownEnd;
+  private final long committedIndex;
   private final EntryPayload.@Nullable Members members;
 
   /** Reads the folder. */
@@ -45,10 +49,15 @@ final class SurvivingFolder {
     if (scan.unfinishedRepair().isPresent()) {
       scans.addAll(scan.setAside());
     }
-    log = new MergedLog(scans);
+    // The log is not kept, because it needs memory for each entry.
+    MergedLog log = new MergedLog(scans);
+    snapshot = log.snapshot();
+    last = log.last();
+    knownEnd = log.knownEnd();
+    committedIndex = log.committedIndex();
     try {
       identity = scan.identity().map(bytes -> WireDecoder.decode(bytes, DiskIdentity::read));
-      members = log.membersAt(hasState() ? log.last() : log.knownEnd()).orElse(null);
+      members = log.membersAt(hasState() ? last : knownEnd).orElse(null);
     } catch (MalformedDataException e) {
       throw new IOException(path + " needs a newer lockstep-raft: " + e.getMessage(), e);
     }
@@ -83,8 +92,20 @@ final class SurvivingFolder {
     return path;
   }
 
-  MergedLog log() {
-    return log;
+  LogPosition knownEnd() {
+    return knownEnd;
+  }
+
+  long committedIndex() {
+    return committedIndex;
+  }
+
+  /** Returns the intact entries that hold requests of clients. */
+  Stream<LogPosition> requests() {
+    return scans.stream()
+        .flatMap(each -> each.entries().stream())
+        .filter(SalvagedEntry::hasRequests)
+        .map(SalvagedEntry::position);
   }
 
   /** Returns the scans of the folder, and of the files that unfinished repairs have set aside. */
@@ -109,6 +130,11 @@ final class SurvivingFolder {
     return identity;
   }
 
+  /** Returns whether the folder shows which cluster it has joined. */
+  boolean isIdentified() {
+    return identity.filter(DiskIdentity::admitted).isPresent();
+  }
+
   long incarnation() {
     return identity
         .flatMap(known -> known.founders().stream().findFirst())
@@ -117,7 +143,7 @@ final class SurvivingFolder {
   }
 
   LogPosition snapshot() {
-    return hasState() && log.snapshot().index() > 0 ? log.snapshot() : scan.snapshot();
+    return hasState() && snapshot.index() > 0 ? snapshot : scan.snapshot();
   }
 
   List<ClusterMember> voters() {
@@ -132,12 +158,12 @@ final class SurvivingFolder {
 
   /** Returns the last entry that a new cluster would get. */
   LogPosition last() {
-    return hasState() ? log.last() : LogPosition.START;
+    return hasState() ? last : LogPosition.START;
   }
 
   /** Returns whether the state is intact, or can be rebuilt from the log. */
   boolean hasState() {
-    return log.last().index() >= log.committedIndex();
+    return last.index() >= committedIndex;
   }
 
   /** Returns a warning if the log shows that the node no longer received the cluster's entries. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The surviving folders of one cluster, as a source of data for a new cluster. */
@@ -41,15 +42,14 @@ final class Survivors implements BackupSource {
     }
     // All founders must get the same snapshot, in whichever order they are given the folders.
     folders.sort(
-        Comparator.comparing(folder -> folder.identity().map(DiskIdentity::disk).orElse(0L)));
-    if (folders.size() == 1) {
-      log = folders.getFirst().log();
-    } else {
-      checkSameCluster();
-      log = new MergedLog(folders.stream().flatMap(folder -> folder.scans().stream()).toList());
+        Comparator.comparing((SurvivingFolder folder) -> !folder.isIdentified())
+            .thenComparing(folder -> folder.identity().map(DiskIdentity::disk).orElse(0L)));
+    checkSameCluster();
+    log = new MergedLog(folders.stream().flatMap(folder -> folder.scans().stream()).toList());
+    if (folders.size() > 1) {
       checkSameHistory();
     }
-    if (folders.stream().allMatch(folder -> log.last().index() < folder.log().committedIndex())) {
+    if (folders.stream().allMatch(folder -> log.last().index() < folder.committedIndex())) {
       throw unusable(
           toString(),
           "its snapshot is damaged, and its log no longer has all entries to rebuild the state");
@@ -60,15 +60,24 @@ final class Survivors implements BackupSource {
   }
 
   private void checkSameCluster() throws IOException {
-    for (SurvivingFolder folder : folders) {
-      if (folder.identity().filter(DiskIdentity::admitted).isEmpty()) {
+    for (SurvivingFolder folder : unidentified()) {
+      // The merge fails if entries at the same position differ.
+      Set<LogPosition> own = folder.requests().collect(Collectors.toSet());
+      if (folder.damage().isEmpty()
+          || folders.stream()
+              .filter(SurvivingFolder::isIdentified)
+              .flatMap(SurvivingFolder::requests)
+              .noneMatch(own::contains)) {
         throw new IOException(
             folder.path()
-                + " has lost its identity or has never joined a cluster, so it cannot be combined"
-                + " with other folders: leave it out");
+                + " has lost its identity or has never joined a cluster, and no entry links it to"
+                + " the other folders: leave it out, or use it alone if inspect shows that it is"
+                + " more up to date");
       }
-      SurvivingFolder first = folders.getFirst();
-      if (folder.incarnation() != first.incarnation()) {
+    }
+    SurvivingFolder first = folders.getFirst();
+    for (SurvivingFolder folder : folders) {
+      if (folder.isIdentified() && folder.incarnation() != first.incarnation()) {
         throw new IOException(
             "%s and %s belong to different clusters, with the incarnations %s and %s: leave one of them out"
                 .formatted(first.path(), folder.path(), first.incarnation(), folder.incarnation()));
@@ -76,11 +85,16 @@ final class Survivors implements BackupSource {
     }
   }
 
+  /** Returns the folders whose identity does not show that they belong with the others. */
+  private List<SurvivingFolder> unidentified() {
+    return folders.stream().filter(folder -> folders.size() > 1 && !folder.isIdentified()).toList();
+  }
+
   /** Refuses to choose between committed entries, which differ only if a disk has lost data. */
   private void checkSameHistory() throws IOException {
     for (SurvivingFolder folder : folders) {
       if (folder.disputedIndex() > 0
-          ? !log.includes(folder.log().knownEnd())
+          ? !log.includes(folder.knownEnd())
           : log.contradicts(folder.scan().snapshot())) {
         throw new IOException(
             folder.path()
@@ -130,6 +144,14 @@ final class Survivors implements BackupSource {
           "The damage may hide entries from index %s on, which are lost."
               .formatted(Math.max(next, log.knownEnd().index() + 1)));
     }
+    for (SurvivingFolder folder : unidentified()) {
+      lines.add(
+          "Uncertain because of damage: "
+              + folder.path()
+              + " has lost its identity. It shares entries with the other folders, but so do a"
+              + " restored cluster and its original. Leave it out unless it is from the same"
+              + " cluster.");
+    }
     log.firstContested()
         .ifPresent(
             index ->
@@ -162,7 +184,7 @@ final class Survivors implements BackupSource {
     long committed = log.committedIndex();
     for (SurvivingFolder folder : folders) {
       committed = Math.max(committed, folder.disputedIndex());
-      LogPosition end = folder.log().knownEnd();
+      LogPosition end = folder.knownEnd();
       if (log.contradicts(end)) {
         lines.add(
             "Left out: the last entries of %s, up to index %s of term %s, because they conflict with the chosen log."

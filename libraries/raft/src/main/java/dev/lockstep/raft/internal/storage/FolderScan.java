@@ -81,12 +81,15 @@ public final class FolderScan {
   }
 
   /**
-   * Scans a folder of the local file system.
+   * Scans a folder of the local file system. The result does not support {@link #intactEnd} and
+   * {@link #replay}, which only a repair needs and which would double its size.
    *
    * @throws IOException if a file cannot be opened, or has a newer format
    */
   public static FolderScan of(Path directory) throws IOException {
-    return of(new LocalFolderReader(directory));
+    FolderScan scan = of(new LocalFolderReader(directory));
+    scan.log.entries.headMap(scan.readableEnd().index()).clear();
+    return scan;
   }
 
   /** Scans a folder. */

@@ -90,7 +90,7 @@ public final class LocalFolder extends LocalFolderReader implements StorageFolde
         try {
           file.verify();
         } catch (IOException e) {
-          checkSize(name, file.getFilePointer());
+          checkDamage(name, file.getFilePointer());
           throw e;
         }
         file.force();
@@ -157,12 +157,20 @@ public final class LocalFolder extends LocalFolderReader implements StorageFolde
     ForcibleFile.forceFolder(path);
   }
 
-  private void checkSize(String name, long expected) throws IOException {
+  /**
+   * Reports a file that differs from what was written as damaged, unless it has grown. Growth means
+   * that a second process appends to it, and a repair would discard the entries of that process.
+   */
+  private void checkDamage(String name, long expected) throws IOException {
     if (Files.notExists(path.resolve(name))) {
       throw CorruptStorageException.missing(this, name);
     }
     if (size(name) < expected) {
       throw CorruptStorageException.at(this, name, size(name));
+    }
+    if (size(name) == expected) {
+      throw new CorruptStorageException(
+          this, name, "does not end with the bytes that were written");
     }
   }
 

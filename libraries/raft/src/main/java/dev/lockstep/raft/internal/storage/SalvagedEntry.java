@@ -9,9 +9,15 @@ import dev.lockstep.raft.internal.io.LogPosition;
  * @param previous the nearest readable entry with a lower index when the record was written
  * @param gap the damage between the records of the two entries
  * @param payloadHash a hash code of the payload
+ * @param hasRequests whether the payload consists of requests of clients
  */
 public record SalvagedEntry(
-    LogPosition position, LogPosition previous, Gap gap, int payloadHash, RecordLocation location) {
+    LogPosition position,
+    LogPosition previous,
+    Gap gap,
+    int payloadHash,
+    boolean hasRequests,
+    RecordLocation location) {
 
   /** The number of unreadable records between two intact ones. */
   public enum Gap {

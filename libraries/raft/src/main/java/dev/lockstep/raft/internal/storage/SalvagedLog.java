@@ -1,6 +1,7 @@
 package dev.lockstep.raft.internal.storage;
 
 import dev.lockstep.raft.internal.io.LogPosition;
+import dev.lockstep.raft.internal.wire.EntryPayload;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,9 +20,18 @@ import org.jspecify.annotations.Nullable;
 final class SalvagedLog {
 
   /** An entry, with the number of gaps that precede its record. */
-  record Slot(long index, long term, RecordLocation location, int gaps, int payloadHash) {
-    LogPosition position() {
-      return new LogPosition(term, index);
+  record Slot(
+      LogPosition position,
+      RecordLocation location,
+      int gaps,
+      int payloadHash,
+      boolean hasRequests) {
+    long index() {
+      return position.index();
+    }
+
+    long term() {
+      return position.term();
     }
   }
 
@@ -66,8 +76,14 @@ final class SalvagedLog {
         }
         abandonedTerms.remove(change.term());
         entries.tailMap(change.index()).clear();
+        byte[] payload = change.data();
         Slot slot =
-            new Slot(change.index(), change.term(), location, gaps, Arrays.hashCode(change.data()));
+            new Slot(
+                change.position(),
+                location,
+                gaps,
+                Arrays.hashCode(payload),
+                EntryPayload.isRequests(payload));
         remember(slot, end(), gapAfterEnd());
         entries.put(change.index(), slot);
         isEndCertain = true;
@@ -92,7 +108,13 @@ final class SalvagedLog {
 
   private void remember(Slot slot, LogPosition previous, SalvagedEntry.Gap gap) {
     allEntries.add(
-        new SalvagedEntry(slot.position(), previous, gap, slot.payloadHash(), slot.location()));
+        new SalvagedEntry(
+            slot.position(),
+            previous,
+            gap,
+            slot.payloadHash(),
+            slot.hasRequests(),
+            slot.location()));
   }
 
   /** Returns the damage after the record of the last entry. */

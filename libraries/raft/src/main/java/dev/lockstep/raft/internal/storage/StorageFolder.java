@@ -22,7 +22,8 @@ public interface StorageFolder extends FolderReader, Closeable {
     /**
      * Blocks until the bytes are on disk. The directory entry needs {@link StorageFolder#sync}.
      *
-     * @throws DamagedDataException if the file has been deleted, replaced or truncated
+     * @throws DamagedDataException if the file has been deleted, replaced or truncated, or if the
+     *     bytes since the last sync have changed
      */
     void sync() throws IOException;
   }

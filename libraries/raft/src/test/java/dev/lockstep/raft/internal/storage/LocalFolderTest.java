@@ -10,6 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -76,6 +79,43 @@ class LocalFolderTest {
     }
     try (RaftStorage storage = FileStorage.open(directory)) {
       assertThat(StorageModel.of(storage).toString()).contains("1:a");
+    }
+  }
+
+  @Test
+  void a_segment_with_a_zeroed_end_is_abandoned(@TempDir Path directory) throws IOException {
+    Path segment = directory.resolve(NumberedFile.SEGMENT.name(1));
+    List<Long> reported = new ArrayList<>();
+    try (RaftStorage storage = FileStorage.open(directory)) {
+      storage.recover(new StorageModel());
+      storage.onDamage((damage, index) -> reported.add(index));
+      storage.append(1, 1, new byte[5]);
+      storage.sync();
+      Files.write(segment, new byte[(int) Files.size(segment)]);
+      storage.append(2, 1, new byte[7]);
+      storage.sync();
+
+      assertThat(reported).containsExactly(1L);
+      assertThat(FolderScan.of(directory).damage()).isNotEmpty();
+      StorageModel.saveImage(storage, 1);
+      storage.compact(1, 1, new byte[0], true);
+      storage.sync();
+    }
+    try (RaftStorage storage = FileStorage.open(directory)) {
+      storage.recover(new StorageModel());
+      assertThat(storage.read(2)).hasSize(7);
+    }
+  }
+
+  @Test
+  void a_segment_that_another_writer_extends_stops_the_storage(@TempDir Path directory)
+      throws IOException {
+    try (RaftStorage storage = FileStorage.open(directory)) {
+      storage.recover(new StorageModel());
+      Files.write(
+          directory.resolve(NumberedFile.SEGMENT.name(1)), new byte[1], StandardOpenOption.APPEND);
+      storage.saveVote(1, "a");
+      assertThatThrownBy(storage::sync).hasMessageContaining("another writer");
     }
   }
 
