@@ -228,9 +228,13 @@ final class JdbcStore {
     return dialect() == SqlDialect.POSTGRESQL || dialect() == SqlDialect.SQLITE;
   }
 
-  /** Runs and commits one of the {@code SingleTripWrites}. */
+  /** Runs and commits one of the {@code SingleTripWrites}, possibly in another thread. */
   <T> T writeInOneTrip(SqlWork<TableAccess, T> write) {
-    return dialect() == SqlDialect.SQLITE ? alter(write) : runStatement(write);
+    if (dialect() != SqlDialect.SQLITE) {
+      return runStatement(write);
+    }
+    BorrowedConnection.Work<T> onTables = borrowed -> write.apply(new TableAccess(borrowed, now));
+    return isJoined() ? alter(write) : withRetries(() -> sqliteWriter.writeInAnyThread(onTables), false);
   }
 
   /** Runs a single statement in auto-commit mode. */

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A proxy for the connection that is passed to the action of a transactional step. The action must
  * not end the transaction. If the action calls a method that would end the transaction, the call
- * has no effect, and the step fails after the action returns. The call itself does not throw an
- * exception, because the action may make the call in a {@code finally} block. An exception thrown
+ * has no effect, and the step fails after the action returns. Only {@code commit} throws an
+ * exception itself, because the action may make the other calls in a {@code finally} block. An exception thrown
  * there would hide the action's own exception.
  */
 final class StepConnection implements InvocationHandler {
@@ -68,13 +68,17 @@ final class StepConnection implements InvocationHandler {
               }
             });
     if (own.forbiddenCall != null) {
-      throw new IllegalStateException(
-          ("the action has called %s on its connection, whose transaction also records the step;"
-                  + " leave that to the library. To undo everything, throw an exception")
-              .formatted(own.forbiddenCall));
+      throw own.refusal();
     }
     return result;
   }
+
+  private IllegalStateException refusal() {
+return new IllegalStateException(
+          ("the action has called %s on its connection, whose transaction also records the step;"
+                  + " leave that to the library. To undo everything, throw an exception")
+              .formatted(forbiddenCall));
+}
 
   @Override
   @SuppressWarnings("ReferenceEquality") // A connection is equal only to itself.
@@ -84,6 +88,10 @@ final class StepConnection implements InvocationHandler {
     Object first = arguments == null ? null : arguments[0];
     if (ENDING_METHODS.contains(name) || (name.equals("rollback") && first == null)) {
       forbiddenCall = name + "()";
+      if (name.equals("commit")) {
+        // The action might otherwise confirm something that is not committed, as an inbox does.
+        throw refusal();
+      }
       return null;
     }
     if (name.equals("setAutoCommit") && Boolean.TRUE.equals(first)) {

@@ -434,4 +434,26 @@ class CallerTransactionsTest extends OnEachDatabase {
     }
     assertThat(fixture.problems).isEmpty();
   }
+
+  @Test
+  void a_transaction_that_a_callback_begins_by_hand_is_not_committed_early() {
+    DataSource pool = pool("READ_COMMITTED", true);
+    Durable durable = start(new TransactionAwareDataSourceProxy(pool));
+    var manager = new DataSourceTransactionManager(pool);
+    TransactionTemplate separate = transactions(pool);
+    separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    Runnable callback = () -> {
+      var inner = manager.getTransaction(separate);
+      afterCommit(() -> {});
+      new JdbcTemplate(pool).update("UPDATE account SET balance = 1");
+      durable.run("undone", "p", "x", LONG);
+      manager.rollback(inner);
+      new JdbcTemplate(pool).update("UPDATE account SET balance = balance + 2");
+      durable.run("kept", "p", "x", LONG);
+    };
+    transactions(pool).executeWithoutResult(transaction -> afterCommit(callback));
+
+    assertThat(balance()).isEqualTo("2");
+    assertThat(ids(durable)).containsExactly("kept");
+  }
 }

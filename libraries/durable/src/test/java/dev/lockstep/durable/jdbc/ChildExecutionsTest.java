@@ -54,10 +54,9 @@ class ChildExecutionsTest extends OnEachDatabase {
     }
   }
 
-  /** Starts a parent that returns the result of its child, or the text of the child's failure. */
-  private Durable startParent(String id) {
-    Durable durable =
-        fixture.start(
+  /** Starts a process whose program {@code parent} runs the child that its input names. */
+  static Durable startWithParentProgram(DurableFixture fixture) {
+ return fixture.start(
             fixture
                 .builder()
                 .program(
@@ -87,6 +86,12 @@ class ChildExecutionsTest extends OnEachDatabase {
                         return e.toString();
                       }
                     }));
+}
+
+  /** Starts a parent that returns the result of its child, or the text of the child's failure. */
+  private Durable startParent(String id) {
+    Durable durable =
+        startWithParentProgram(fixture);
     durable.run(id, "parent", id.equals("e") ? "fails" : "waits", LONG);
     return durable;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc;
 
+import dev.lockstep.parts.InboxTable;
 import static dev.lockstep.durable.jdbc.DurableFixture.execute;
 import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static dev.lockstep.durable.jdbc.MessageTables.INBOX;
@@ -231,5 +232,31 @@ class OutboxTransactionsTest extends OnEachDatabase {
         result.get();
       }
     }
+  }
+
+  @Test
+  void messages_share_the_transaction_of_a_step() throws Exception {
+    CountedStep step = new CountedStep();
+    Handle<String> handle = step.start(fixture, connection -> {
+      InboxTable.Effect effect = () -> OUTBOX.insert(connection, "reply");
+      boolean first = INBOX.applyInTransaction(connection, "shop", 1, effect);
+      boolean second = INBOX.applyInTransaction(connection, "shop", 1, effect);
+      if (step.attempts.get() == 1) {
+        throw new SQLException("again", "40001");
+      }
+      return first + " " + second;
+    });
+
+    assertThat(handle.get(DurableFixture.TIMEOUT)).isEqualTo("true false");
+    assertThat(numbers(fixture.url, "SELECT number FROM outbox")).hasSize(1);
+  }
+
+  @Test
+  void the_inbox_confirms_nothing_within_a_step() throws SQLException {
+    List<Boolean> confirmed = new CopyOnWriteArrayList<>();
+    DurableFixture.assertFails(new CountedStep().start(fixture, connection -> "" + confirmed.add(receive(connection, 1))));
+
+    assertThat(confirmed).isEmpty();
+    assertThat(effects(fixture.url)).isEmpty();
   }
 }

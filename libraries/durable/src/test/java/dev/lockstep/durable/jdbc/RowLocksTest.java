@@ -16,39 +16,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the databases in which one transaction can write while another is open. */
 @OnEachDatabase.On({Database.H2, Database.POSTGRESQL})
-class RowLocksTest extends OnEachDatabase {
+class RowLocksTest extends OnManualClock {
 
-  /** The lease, measured by the test's manual clock so that it cannot expire on a busy machine. */
-  private static final Duration LEASE = Duration.ofMillis(300);
-
-  @SuppressWarnings("NullAway.Init")
   private DurableFixture.ManualClock clock;
 
   @BeforeEach
   void createClock() {
     clock = fixture.new ManualClock();
-  }
-
-  private Durable startParentAndChild() {
-    return fixture.start(
-        fixture
-            .builder()
-            .program(
-                "waits",
-                String.class,
-                String.class,
-                (context, input) -> context.call("never", LONG, String.class).await())
-            .program(
-                "parent",
-                String.class,
-                String.class,
-                (context, child) -> {
-                  try {
-                    return context.startChild("child", child, "", LONG, String.class).await();
-                  } catch (StepFailedException e) {
-                    return String.valueOf(e.getMessage());
-                  }
-                }));
   }
 
   /** Runs {@code action} while another transaction holds the lock of an execution. */
@@ -60,7 +34,7 @@ class RowLocksTest extends OnEachDatabase {
   /** Children wait for their parents' locks, so waiting in the other direction could deadlock. */
   @Test
   void a_parent_does_not_wait_for_an_execution_that_has_the_id_of_its_child() throws Exception {
-    Durable durable = startParentAndChild();
+    Durable durable = ChildExecutionsTest.startWithParentProgram(fixture);
     durable.run("h/child", "waits", "", LONG);
     DurableFixture.until(() -> durable.status("h/child").taskState() == TaskState.SUSPENDED);
     whileLocked(
@@ -76,7 +50,7 @@ class RowLocksTest extends OnEachDatabase {
   @Test
   void a_child_does_not_wait_for_a_later_execution_that_has_the_id_of_its_parent()
       throws Exception {
-    Durable durable = startParentAndChild();
+    Durable durable = ChildExecutionsTest.startWithParentProgram(fixture);
     durable.run("g", "parent", "waits", LONG);
     DurableFixture.until(() -> durable.status("g").taskState() == TaskState.SUSPENDED);
     durable.cancel("g");
@@ -90,29 +64,6 @@ class RowLocksTest extends OnEachDatabase {
           assertThat(durable.<String>handle("g/child").get(TIMEOUT)).isEqualTo("late");
         });
     assertThat(fixture.problems).isEmpty();
-  }
-
-  /** Repeatedly lets most of a lease pass, and waits each time until the lease is renewed. */
-  private void assertIsRenewed(String id, int times) throws InterruptedException {
-    for (int i = 0; i < times; i++) {
-      long before = leaseOf(id);
-      clock.move(LEASE.multipliedBy(2).dividedBy(3));
-      DurableFixture.until(() -> leaseOf(id) > before);
-    }
-  }
-
-  private long leaseOf(String id) {
-    return Long.parseLong(
-        fixture.text("SELECT lease_until FROM durable_execution WHERE id = '" + id + "'"));
-  }
-
-  private DurableBuilder waitingFor(CountDownLatch goOn) {
-    return fixture.runningStep(
-        "wait",
-        input -> {
-          goOn.await();
-          return input;
-        });
   }
 
   @Test

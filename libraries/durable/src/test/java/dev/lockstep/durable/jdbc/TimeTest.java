@@ -19,12 +19,8 @@ import org.junit.jupiter.api.Test;
  * Tests clocks that go back, leases that expire, and workers that do not yet know that theirs has
  * expired.
  */
-class TimeTest extends OnEachDatabase {
+class TimeTest extends OnManualClock {
 
-  /** The lease, measured by the test's manual clock so that it cannot expire on a busy machine. */
-  private static final Duration LEASE = Duration.ofMillis(300);
-
-  @SuppressWarnings("NullAway.Init")
   private DurableFixture.ManualClock clock;
 
   @BeforeEach
@@ -172,29 +168,6 @@ class TimeTest extends OnEachDatabase {
     goOn.countDown();
 
     assertThat(handle.get(TIMEOUT)).isEqualTo("done");
-  }
-
-  /** Repeatedly lets most of a lease pass, and waits each time until the lease is renewed. */
-  private void assertIsRenewed(String id, int times) throws InterruptedException {
-    for (int i = 0; i < times; i++) {
-      long before = leaseOf(id);
-      clock.move(LEASE.multipliedBy(2).dividedBy(3));
-      DurableFixture.until(() -> leaseOf(id) > before);
-    }
-  }
-
-  private long leaseOf(String id) {
-    return Long.parseLong(
-        fixture.text("SELECT lease_until FROM durable_execution WHERE id = '" + id + "'"));
-  }
-
-  private DurableBuilder waitingFor(CountDownLatch goOn) {
-    return fixture.runningStep(
-        "wait",
-        input -> {
-          goOn.await();
-          return input;
-        });
   }
 
   @Test

@@ -13,28 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests transactional steps whose transactions PostgreSQL ends or refuses to commit. */
 class TransactOnPostgresTest extends OnPostgres {
 
-  private final AtomicInteger attempts = new AtomicInteger();
-
-  private Handle<String> transact(InTransaction<String> action) {
-    Durable durable =
-        fixture.startRunning(
-            (context, input) ->
-                context.transact(
-                    "book",
-                    String.class,
-                    connection -> {
-                      attempts.incrementAndGet();
-                      return action.run(connection);
-                    }));
-    return durable.run("e", "p", "", LONG);
-  }
-
-  private void assertFailsOnce(Handle<String> handle, String why) {
-    assertFails(handle)
-        .withMessageContaining("step 1 (run \"book\") failed")
-        .withMessageContaining(why);
-    assertThat(attempts).hasValue(1);
-  }
+  private final CountedStep step = new CountedStep();
 
   @Test
   void a_change_that_postgresql_rejects_at_the_commit_fails_the_step() {
@@ -42,13 +21,13 @@ class TransactOnPostgresTest extends OnPostgres {
         "CREATE TABLE seen (id INT UNIQUE DEFERRABLE INITIALLY DEFERRED)",
         "INSERT INTO seen VALUES (1)");
     Handle<String> handle =
-        transact(
+        step.start(fixture, 
             connection -> {
               execute(connection, "INSERT INTO seen VALUES (1)");
               return "new";
             });
 
-    assertFailsOnce(handle, "duplicate key value");
+    step.assertFailsOnce(handle, "duplicate key value");
     // Programs see this name in FailedException.type(), so it must not follow a renamed class.
     assertThat(handle.status().steps().getFirst().value())
         .startsWith("{\"type\":\"dev.lockstep.durable.jdbc.Loan$CommitException\"");
@@ -57,7 +36,7 @@ class TransactOnPostgresTest extends OnPostgres {
   @Test
   void a_transaction_that_always_hits_the_idle_timeout_is_given_up() {
     Handle<String> handle =
-        transact(
+        step.start(fixture, 
             connection -> {
               String session = DurableFixture.text(connection, "SELECT pg_backend_pid()");
               execute(connection, "SET LOCAL idle_in_transaction_session_timeout = 5");
@@ -85,14 +64,14 @@ class TransactOnPostgresTest extends OnPostgres {
                                   execute(
                                       connection,
                                       "SET LOCAL idle_in_transaction_session_timeout = 5");
-                                  attempts.incrementAndGet();
+                                  step.attempts.incrementAndGet();
                                   new CountDownLatch(1).await();
                                   return "never";
                                 }))
                 .concurrency(1)
                 .recording());
     durable.run("e", "p", "", LONG);
-    DurableFixture.until(() -> attempts.get() == 1);
+    DurableFixture.until(() -> step.attempts.get() == 1);
     assertThat(durable.cancel("e")).isTrue();
 
     assertThat(durable.<String>run("f", "p", "quick", LONG).get(TIMEOUT)).isEqualTo("quick");

@@ -22,66 +22,45 @@ import org.junit.jupiter.api.Test;
 @OnEachDatabase.On({Database.H2, Database.SQLITE, Database.POSTGRESQL})
 class TransactTest extends OnEachDatabase {
 
-  private final AtomicInteger attempts = new AtomicInteger();
-
-  private Handle<String> transact(InTransaction<String> action) {
-    Durable durable =
-        fixture.startRunning(
-            (context, input) ->
-                context.transact(
-                    "book",
-                    String.class,
-                    connection -> {
-                      attempts.incrementAndGet();
-                      return action.run(connection);
-                    }));
-    return durable.run("e", "p", "", LONG);
-  }
-
-  private void assertFailsOnce(Handle<String> handle, String why) {
-    assertFails(handle)
-        .withMessageContaining("step 1 (run \"book\") failed")
-        .withMessageContaining(why);
-    assertThat(attempts).hasValue(1);
-  }
+  private final CountedStep step = new CountedStep();
 
   @Test
   void an_exception_without_an_sql_state_fails_the_step() {
     Handle<String> handle =
-        transact(
+        step.start(fixture, 
             connection -> {
               throw new SQLException("no such account");
             });
 
-    assertFailsOnce(handle, "no such account");
+    step.assertFailsOnce(handle, "no such account");
     assertThat(fixture.problems).isEmpty();
   }
 
   @Test
   void a_broken_connection_to_another_server_fails_the_step() {
     Handle<String> handle =
-        transact(
+        step.start(fixture, 
             connection -> {
               throw new SQLException("the other server is away", "08006");
             });
 
-    assertFailsOnce(handle, "the other server is away");
+    step.assertFailsOnce(handle, "the other server is away");
   }
 
   @Test
   void a_step_is_repeated_after_a_deadlock_even_if_a_library_wraps_the_exception()
       throws InterruptedException {
     Handle<String> handle =
-        transact(
+        step.start(fixture, 
             connection -> {
-              if (attempts.get() == 1) {
+              if (step.attempts.get() == 1) {
                 throw new IllegalStateException(new SQLException("deadlock detected", "40P01"));
               }
               return "done";
             });
 
     assertThat(handle.get(TIMEOUT)).isEqualTo("done");
-    assertThat(attempts).hasValue(2);
+    assertThat(step.attempts).hasValue(2);
   }
 
   @Test
@@ -97,7 +76,7 @@ class TransactTest extends OnEachDatabase {
       throws InterruptedException {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)", "INSERT INTO seen VALUES (1)");
     Handle<String> handle =
-        transact(
+        step.start(fixture, 
             connection -> {
               try {
                 execute(connection, "INSERT INTO seen VALUES (1)");
@@ -110,14 +89,14 @@ class TransactTest extends OnEachDatabase {
     if (database != Database.POSTGRESQL) {
       assertThat(handle.get(TIMEOUT)).isEqualTo("known");
     } else {
-      assertFailsOnce(handle, "Say ON CONFLICT DO NOTHING, or set a savepoint");
+      step.assertFailsOnce(handle, "Say ON CONFLICT DO NOTHING, or set a savepoint");
     }
   }
 
   private void assertForbidden(String what, InTransaction<String> action) {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)");
-    assertFailsOnce(
-        transact(
+    step.assertFailsOnce(
+        step.start(fixture, 
             connection -> {
               execute(connection, "INSERT INTO seen VALUES (1)");
               return action.run(connection);
@@ -205,7 +184,7 @@ class TransactTest extends OnEachDatabase {
   void an_action_may_use_savepoints_and_unwrap_its_connection() throws InterruptedException {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)", "INSERT INTO seen VALUES (1)");
     Handle<String> handle =
-        transact(
+        step.start(fixture, 
             connection -> {
               Savepoint before = connection.setSavepoint();
               try {
@@ -252,7 +231,7 @@ class TransactTest extends OnEachDatabase {
               () -> {
                 int before = looksOfOther.get();
                 DurableFixture.until(() -> looksOfOther.get() >= before + 5);
-                return "" + attempts.incrementAndGet();
+                return "" + step.attempts.incrementAndGet();
               });
         };
     Durable first = fixture.start(clock.of(fixture.running(program).lease(lease)));
@@ -273,12 +252,12 @@ class TransactTest extends OnEachDatabase {
                     "book",
                     String.class,
                     connection -> {
-                      attempts.incrementAndGet();
+                      step.attempts.incrementAndGet();
                       return context.run("inner", String.class, () -> "inner");
                     }));
     Handle<String> handle = durable.run("e", "p", "", LONG);
 
-    assertFailsOnce(handle, "take steps one after the other");
+    step.assertFailsOnce(handle, "take steps one after the other");
     assertThat(handle.status().steps())
         .extracting(Status.Step::name)
         .containsExactly("book", "return");

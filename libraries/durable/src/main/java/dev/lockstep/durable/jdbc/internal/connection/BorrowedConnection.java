@@ -1,5 +1,7 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import java.util.Objects;
+import java.time.Duration;
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -218,6 +220,12 @@ public final class BorrowedConnection implements AutoCloseable {
     isInTransaction = kind != TransactionKind.STATEMENT;
   }
 
+  /** Begins a transaction on SQLite in which every write fails at once. */
+  void beginWithoutWrites() throws SQLException {
+    begin(TransactionKind.READ);
+    Objects.requireNonNull(sqlite).forbidWrites();
+  }
+
   /** Prepares a statement, or takes it from the cache, and passes it to {@code use}. */
   public <T> T withStatement(String sql, StatementCache.Use<T> use) throws SQLException {
     if (sqlite != null && !isJoined) {
@@ -406,6 +414,28 @@ public final class BorrowedConnection implements AutoCloseable {
    */
   public void abortAction() {
     abortIf(this::isActing, /* isRolledBack= */ true);
+  }
+
+  boolean isIdleFor(Duration time) {
+    return System.nanoTime() - statementStartNanos > time.toNanos();
+  }
+
+  /**
+   * Rolls back the transaction of a running action on SQLite, from another thread.
+   *
+   * @param onRollback called before the action's thread can continue with the step
+   */
+  void preemptAction(Runnable onRollback) throws SQLException {
+    abortLock.lock();
+    try {
+      if (isActing() && !wasRolledBack) {
+        wasRolledBack = true;
+        Objects.requireNonNull(sqlite).preempt();
+        onRollback.run();
+      }
+    } finally {
+      abortLock.unlock();
+    }
   }
 
   private void abortIf(BooleanSupplier condition, boolean isRolledBack) {

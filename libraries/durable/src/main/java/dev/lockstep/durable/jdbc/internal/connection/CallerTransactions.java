@@ -173,7 +173,7 @@ final class CallerTransactions {
   private Connection connect() throws SQLException {
     Connection connection;
     try {
-      connection = database.getConnection();
+      connection = database instanceof SqliteDataSource own ? own.open() : database.getConnection();
     } catch (RuntimeException e) {
       // A closed pool may throw this, for example.
       throw new SQLException("the data source gives no connection: " + e, e);

@@ -243,6 +243,11 @@ public final class ConnectionSource implements AutoCloseable {
     }
   }
 
+  /** Returns whether this thread is running a transactional step on SQLite. */
+  static boolean isInStep() {
+    return RUNNING_STEP.get() != null;
+  }
+
   /**
    * Closes the idle connections. Connections can still be borrowed afterwards, but are no longer
    * kept.

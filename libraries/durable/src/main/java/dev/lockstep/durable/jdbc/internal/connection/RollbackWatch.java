@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RollbackWatch {
 
+  private final BorrowedConnection borrowed;
   private final Connection connection;
   private final SqlDialect dialect;
 
@@ -23,6 +24,7 @@ public final class RollbackWatch {
   private volatile @Nullable SQLException rollback;
 
   public RollbackWatch(BorrowedConnection borrowed) {
+    this.borrowed = borrowed;
     this.connection = borrowed.connection();
     this.dialect = borrowed.setup().dialect();
   }
@@ -56,6 +58,7 @@ public final class RollbackWatch {
     if (method.getName().startsWith("execute") || method.getName().equals("setSavepoint")) {
       // The error may have come from a result set, or from a call of the library.
       check(null);
+      borrowed.markStatementStart(0);
     }
     Object result;
     try {

@@ -102,7 +102,7 @@ final class SpringTransactions {
           if (!isManaged(holder)) {
             return Binding.UNMANAGED;
           }
-          if (!hasTransactionEnded()) {
+          if (!hasTransactionEnded(connection)) {
             return Binding.ACTIVE;
           }
           // With several transaction managers, Spring does not say whose transaction has ended.
@@ -134,12 +134,25 @@ final class SpringTransactions {
     return count;
   }
 
-  private boolean hasTransactionEnded() throws ReflectiveOperationException {
-    return ask("isSynchronizationActive") ? isInAfterCommit() : ask("isActualTransactionActive");
+  private boolean hasTransactionEnded(Connection connection) throws ReflectiveOperationException, SQLException {
+    if (!ask("isSynchronizationActive")) {
+      return ask("isActualTransactionActive");
+    }
+    // The callback may have begun a transaction with a listener of its own class, so the stack is never reason enough to commit the application's changes.
+    return isInAfterCommit() && (connection.getAutoCommit() || !SqlDialect.of(connection).hasChanges(connection));
+  }
+
+  /** Returns whether a connection is in a transaction of Spring that is not read-only. */
+  boolean mayWrite(Connection connection) throws SQLException {
+    try {
+      return !ask("isCurrentTransactionReadOnly") && bindingOf(connection) == Binding.ACTIVE;
+    } catch (ReflectiveOperationException e) {
+      throw failure(e);
+    }
   }
 
   /**
-   * Returns whether this is certainly an {@code afterCommit} callback of the current transaction.
+   * Returns whether this appears to be an {@code afterCommit} callback of the current transaction.
    * Only the stack shows that. If the callback has begun a new transaction, Spring has suspended
    * the callback's listener.
    */

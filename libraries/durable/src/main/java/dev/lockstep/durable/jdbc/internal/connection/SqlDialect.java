@@ -130,6 +130,15 @@ public enum SqlDialect {
     return e.getSQLState() == null ? SqliteSession.stateOf(e) : e.getSQLState();
   }
 
+  /** Returns whether a connection with auto-commit off has uncommitted changes. */
+  boolean hasChanges(Connection connection) throws SQLException {
+    return switch (this) {
+      case SQLITE -> new SqliteSession(connection).hasChanges();
+      case POSTGRESQL -> queryString(connection, "SELECT txid_current_if_assigned()") != null;
+      case H2, OLD_H2 -> queryString(connection, "SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID() AND CONTAINS_UNCOMMITTED") != null;
+    };
+  }
+
   /** Returns the clause that limits the number of rows of a query. */
   public String limit(int rows) {
     return this == SQLITE ? " LIMIT " + rows : " FETCH FIRST " + rows + " ROWS ONLY";

@@ -1,5 +1,11 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,14 +24,24 @@ import org.jspecify.annotations.Nullable;
 public final class SqliteDataSource implements DataSource {
 
   private final String url;
+  private final @Nullable SpringTransactions spring;
+
+  /** The transactions that have taken the write lock early, with their threads. */
+  private final Map<EarlyLock, Thread> lockHolders = new ConcurrentHashMap<>();
 
   public SqliteDataSource(Path file) {
     // In a URI, a question mark in the file's name is not taken for the start of the options.
     url = "jdbc:sqlite:" + file.toUri();
+    spring = SpringTransactions.find(this);
   }
 
   @Override
   public Connection getConnection() throws SQLException {
+    return spring == null ? open() : (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Connection.class}, new EarlyLock(open(), spring));
+  }
+
+  /** Opens a connection of the driver. */
+  Connection open() throws SQLException {
     try {
       DriverManager.getDriver(url);
     } catch (SQLException e) {
@@ -88,5 +104,53 @@ public final class SqliteDataSource implements DataSource {
   @Override
   public String toString() {
     return url;
+  }
+
+  /**
+   * Takes the write lock at the first statement of a Spring transaction that may write. SQLite cannot
+   * wait for the lock after a read. The driver's mode IMMEDIATE would also hold the lock in read-only transactions, and between transactions.
+   */
+  private final class EarlyLock implements InvocationHandler {
+    private final Connection connection;
+    private final SpringTransactions transactions;
+    private boolean isUnused;
+
+    EarlyLock(Connection connection, SpringTransactions transactions) {
+      this.connection = connection;
+      this.transactions = transactions;
+    }
+
+    @Override
+    @SuppressWarnings("ReferenceEquality") // A connection is equal only to itself.
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+      switch (method.getName()) {
+        case "equals" -> {
+          return proxy == arguments[0];
+        }
+        case "setAutoCommit" -> isUnused = connection.getAutoCommit() && !(Boolean) arguments[0];
+        case "createStatement", "prepareStatement", "setSavepoint" -> lockIfFirst();
+        case "commit", "rollback", "close" -> {
+          if (method.getParameterCount() == 0) {
+            isUnused = false;
+            lockHolders.remove(this);
+          }
+        }
+        default -> {}
+      }
+      try {
+        return method.invoke(connection, arguments);
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }
+
+    private void lockIfFirst() throws SQLException {
+      // An inner transaction must not wait for its own thread, because it may only want to read.
+      if (isUnused && !lockHolders.containsValue(Thread.currentThread()) && !ConnectionSource.isInStep() && transactions.mayWrite(connection)) {
+        new SqliteSession(connection).lockBeforeFirstStatement();
+        lockHolders.put(this, Thread.currentThread());
+      }
+      isUnused = false;
+    }
   }
 }

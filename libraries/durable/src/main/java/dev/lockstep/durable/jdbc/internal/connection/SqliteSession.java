@@ -41,6 +41,7 @@ final class SqliteSession {
   private final boolean isKept;
   private boolean hasWriteSettings;
   private boolean isOpen;
+  private boolean forbidsWrites;
 
   SqliteSession(Connection connection) {
     this(connection, /* isKept= */ false);
@@ -132,11 +133,53 @@ final class SqliteSession {
     if (NEEDS_FULL_FSYNC) {
       execute("PRAGMA fullfsync = ON");
     }
+    disableBusyHandler();
+    hasWriteSettings = true;
+  }
+
+  private void disableBusyHandler() throws SQLException {
     // SQLite's own wait tries only ten times a second, and would rarely get its turn beside a busy
     // process.
     restoringStatements.add("PRAGMA busy_timeout = " + setting("busy_timeout"));
     execute("PRAGMA busy_timeout = 0");
-    hasWriteSettings = true;
+  }
+
+  void forbidWrites() throws SQLException {
+    forbidsWrites = true;
+    execute("PRAGMA query_only = ON");
+  }
+
+  /** Gives up the write lock. Nothing can be written until {@link #restore}. */
+  void preempt() throws SQLException {
+    forbidWrites();
+    tryExecute("ROLLBACK");
+  }
+
+  /** Waits for the write lock in a transaction that has not run a statement yet. */
+  void lockBeforeFirstStatement() throws SQLException {
+    // A statement that was prepared earlier may have written, and so have taken the lock.
+    if ("wal".equals(SqlDialect.queryString(connection, "PRAGMA journal_mode")) && !hasChanges()) {
+      beginAgainWithLock();
+    }
+  }
+
+  private void beginAgainWithLock() throws SQLException {
+    try {
+      disableBusyHandler();
+      execute("ROLLBACK");
+      repeatWhileBusy(() -> execute("BEGIN IMMEDIATE"));
+    } finally {
+      beginIfNone();
+      restoreSettings();
+    }
+  }
+
+  /**
+   * Returns whether the open transaction has changed a page. Only then does SQLite ignore a request
+   * to leave WAL mode, instead of refusing it ({@code sqlite3PagerOkToChangeJournalMode}).
+   */
+  boolean hasChanges() {
+    return !beginIfNone() && tryExecute("PRAGMA main.journal_mode = TRUNCATE");
   }
 
   /** Waits for the write lock in a transaction that the application has begun. */
@@ -185,6 +228,10 @@ final class SqliteSession {
 
   /** Rolls back any open transaction, and restores the settings unless the connection is kept. */
   void restore() throws SQLException {
+    if (forbidsWrites) {
+      execute("PRAGMA query_only = OFF");
+      forbidsWrites = false;
+    }
     if (isOpen) {
       // After some errors, SQLite has already rolled back, unknown to the driver.
       tryExecute("ROLLBACK");

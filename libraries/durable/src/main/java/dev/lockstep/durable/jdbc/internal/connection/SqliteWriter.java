@@ -1,5 +1,9 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.Semaphore;
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +25,9 @@ public final class SqliteWriter {
   private static final int MAX_GROUP_SIZE = 64;
 
   /**
-   * The interval at which a member checks that its group still has a thread that will commit it.
+   * The interval at which a waiting thread checks that its wait can still end.
    */
-  private static final long COMMIT_CHECK_MILLIS = 100;
+  private static final long CHECK_MILLIS = 100;
 
   /**
    * SQLite has no queue for its write lock. By default, the application's connections try every 100
@@ -34,6 +37,21 @@ public final class SqliteWriter {
   private static final Duration PAUSE_PERIOD = Duration.ofSeconds(2);
 
   private static final Duration PAUSE = Duration.ofMillis(105);
+
+  /** The time without a statement after which a waiting action counts as deadlocked. */
+  private static final Duration DEADLOCK_TIMEOUT = Duration.ofSeconds(2);
+
+  /** The limit lets an action finish that is merely slow. */
+  private static final int MAX_PREEMPTIONS = 2;
+
+  /** The transactional step that has the turn, and the number of times that it has lost it. */
+  private record Step(Thread thread, BorrowedConnection borrowed, int preemptions) {
+    boolean mayBeDeadlocked() {
+      return borrowed.isIdleFor(DEADLOCK_TIMEOUT)
+          && thread.getState() != Thread.State.RUNNABLE
+          && Arrays.stream(thread.getStackTrace()).noneMatch(frame -> frame.getClassName().equals(Thread.class.getName()) && frame.getMethodName().equals("sleep"));
+    }
+  }
 
   /** The changes that share a transaction. */
   private static final class Group {
@@ -49,9 +67,15 @@ public final class SqliteWriter {
 
   private final ConnectionSource connections;
   private final Runnable onRollback;
+  private final SqliteBatches batches = new SqliteBatches();
+  private final AtomicReference<@Nullable Thread> turnHolder = new AtomicReference<>();
+  private volatile @Nullable Step step;
+
+  /** Keeps the waiting threads in order, while the first of them watches for a deadlock. */
+  private final ReentrantLock firstInLine = new ReentrantLock(true);
 
   /** Guards the fields below, and the connection of the open group. */
-  private final ReentrantLock turn = new ReentrantLock(true);
+  private final Semaphore turn = new Semaphore(1, true);
 
   private @Nullable Group open;
   private long periodStartNanos = System.nanoTime();
@@ -67,23 +91,38 @@ public final class SqliteWriter {
     this.onRollback = onRollback;
   }
 
-  /** Makes a change in a transaction of its own, because it runs the application's statements. */
+  /**
+   * Makes a change in a transaction of its own, because it runs the application's statements.
+   *
+   * <p>The action may wait for a thread that is waiting to write. That thread then rolls the
+   * transaction back, and the action is repeated. Its repeated call finds its change already made,
+   * and so needs no turn.
+   */
   public <T> T writeAlone(BorrowedConnection.Work<T> work) throws SQLException {
-    awaitTurn();
-    try {
-      commitOpenGroup();
-      pauseIfDue();
-      long start = System.nanoTime();
-      try (BorrowedConnection borrowed = connections.borrow()) {
-        borrowed.begin(TransactionKind.STEP);
-        T result = connections.runStep(borrowed, work);
-        borrowed.commit();
-        return result;
+    for (int preemptions = 0; ; preemptions++) {
+      awaitTurn();
+      try {
+        commitOpenGroup();
+        pauseIfDue();
+        long start = System.nanoTime();
+        try (BorrowedConnection borrowed = connections.borrow()) {
+          borrowed.begin(TransactionKind.STEP);
+          step = new Step(Thread.currentThread(), borrowed, preemptions);
+          T result = connections.runStep(borrowed, work);
+          borrowed.commit();
+          return result;
+        } catch (SQLException e) {
+          if (hasTurn()) {
+            throw e;
+          }
+        } finally {
+          if (hasTurn()) {
+            busyNanos += System.nanoTime() - start;
+          }
+        }
       } finally {
-        busyNanos += System.nanoTime() - start;
+        endTurn(Thread.currentThread());
       }
-    } finally {
-      turn.unlock();
     }
   }
 
@@ -92,6 +131,28 @@ public final class SqliteWriter {
    * are undone.
    */
   public <T> T write(BorrowedConnection.Work<T> work) throws SQLException {
+    if (isRepeatingStep()) {
+      try (BorrowedConnection reader = connections.borrow()) {
+        reader.beginWithoutWrites();
+        return work.apply(reader);
+      } catch (SQLException needsTurn) {
+        // Any other failure recurs below.
+      }
+    }
+    return writeInGroup(work);
+  }
+
+  /** Does the same as {@link #write}, faster, for work that any thread may run. */
+  public <T> T writeInAnyThread(BorrowedConnection.Work<T> work) throws SQLException {
+    return hasTurn() || isRepeatingStep() ? write(work) : batches.write(this, work);
+  }
+
+  private boolean isRepeatingStep() {
+    Step running = step;
+    return running != null && running.preemptions() > 0;
+  }
+
+  <T> T writeInGroup(BorrowedConnection.Work<T> work) throws SQLException {
     awaitTurn();
     // The thread that borrows a connection also returns it, as some data sources require.
     try (BorrowedConnection own = open == null ? connections.borrow() : null) {
@@ -104,17 +165,15 @@ public final class SqliteWriter {
       try {
         return applyInGroup(group, work);
       } finally {
-        if (++group.size >= MAX_GROUP_SIZE || !turn.hasQueuedThreads()) {
+        if (++group.size >= MAX_GROUP_SIZE || !(firstInLine.hasQueuedThreads() || firstInLine.isLocked())) {
           commitOpenGroup();
         }
-        turn.unlock();
+        endTurn(Thread.currentThread());
         // Even an exception may rest on the change of another member, so it also waits.
         awaitCommit(group);
       }
     } finally {
-      if (turn.isHeldByCurrentThread()) {
-        turn.unlock();
-      }
+      endTurn(Thread.currentThread());
     }
   }
 
@@ -172,23 +231,21 @@ public final class SqliteWriter {
     try {
       while (true) {
         try {
-          group.committed.get(COMMIT_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+          group.committed.get(CHECK_MILLIS, TimeUnit.MILLISECONDS);
           return;
         } catch (InterruptedException e) {
           wasInterrupted = true;
         } catch (TimeoutException e) {
           // The thread that was next may have stopped waiting for its turn.
-          if (turn.tryLock()) {
+          if (turn.tryAcquire()) {
             try {
               commitOpenGroup();
             } finally {
-              turn.unlock();
+              turn.release();
             }
           }
         } catch (ExecutionException e) {
-          throw e.getCause() instanceof SQLException failure
-              ? new SQLException(failure.getMessage(), SqlDialect.stateOf(failure), failure)
-              : new SQLException(e.getCause());
+          throw sharedFailure(e);
         }
       }
     } finally {
@@ -198,21 +255,57 @@ public final class SqliteWriter {
     }
   }
 
+  /** Returns this thread's own exception for a failure in another thread. */
+  static SQLException sharedFailure(ExecutionException e) {
+return e.getCause() instanceof SQLException failure
+              ? new SQLException(failure.getMessage(), SqlDialect.stateOf(failure), failure)
+              : new SQLException(e.getCause());
+}
+
   private void awaitTurn() throws SQLException {
-    if (turn.isHeldByCurrentThread()) {
+    if (hasTurn()) {
       throw new SQLException(
           "this call cannot be made within transact, which holds SQLite's write lock", "25001");
     }
     // A step that has completed is recorded even if its thread has been interrupted.
     DeferredInterrupt interrupt = DeferredInterrupt.beginIf(true);
     try (interrupt) {
-      if (turn.tryLock(SqliteSession.MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
-        return;
+      long deadline = System.nanoTime() + SqliteSession.MAX_WAIT.toNanos();
+      if (firstInLine.tryLock(SqliteSession.MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
+        try {
+          do {
+            if (turn.tryAcquire(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
+              turnHolder.set(Thread.currentThread());
+              return;
+            }
+            preemptIfDeadlocked();
+          } while (System.nanoTime() - deadline < 0);
+        } finally {
+          firstInLine.unlock();
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     throw SqliteSession.waitAbandoned();
+  }
+
+  private void preemptIfDeadlocked() throws SQLException {
+    Step running = step;
+    if (running != null && running.preemptions() < MAX_PREEMPTIONS && running.mayBeDeadlocked()) {
+      running.borrowed().preemptAction(() -> endTurn(running.thread()));
+    }
+  }
+
+  private boolean hasTurn() {
+    return Thread.currentThread().equals(turnHolder.get());
+  }
+
+  private void endTurn(Thread holder) {
+    if (turnHolder.compareAndSet(holder, null)) {
+      step = null;
+      turn.release();
+    }
   }
 
   private void pauseIfDue() {

@@ -1,5 +1,6 @@
 package dev.lockstep.durable.jdbc.internal.table;
 
+import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
@@ -187,6 +188,10 @@ public record ExecutionRows(TableAccess tables) {
    * transaction may be waiting for the caller.
    */
   public boolean insert(StoredExecution row) throws SQLException {
+    if (tables.borrowed().kind() == TransactionKind.READ && findWithoutInput(row.id()) != null) {
+      // SQLite needs its write lock even for a statement that inserts nothing.
+      return false;
+    }
     Execution execution = row.execution();
     List<@Nullable Object> values = new ArrayList<>();
     values.add(row.id());
