@@ -234,7 +234,9 @@ final class JdbcStore {
       return runStatement(write);
     }
     BorrowedConnection.Work<T> onTables = borrowed -> write.apply(new TableAccess(borrowed, now));
-    return isJoined() ? alter(write) : withRetries(() -> sqliteWriter.writeInAnyThread(onTables), false);
+    return isJoined()
+        ? alter(write)
+        : withRetries(() -> sqliteWriter.writeInAnyThread(onTables), false);
   }
 
   /** Runs a single statement in auto-commit mode. */
@@ -581,7 +583,7 @@ final class JdbcStore {
       String prevention =
           dialect() == SqlDialect.SQLITE && SqlDialect.isConflict(e)
               ? ". To prevent this, write before you read, or add transaction_mode=IMMEDIATE to the"
-                    + " URL of a pool with auto-commit on"
+                  + " URL of a pool with auto-commit on"
               : "";
       return new DatabaseException(
           "the call failed within your transaction, SQL state %s: %s. Roll the transaction back and repeat it, or make the call outside it%s"

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * A proxy for the connection that is passed to the action of a transactional step. The action must
  * not end the transaction. If the action calls a method that would end the transaction, the call
  * has no effect, and the step fails after the action returns. Only {@code commit} throws an
- * exception itself, because the action may make the other calls in a {@code finally} block. An exception thrown
- * there would hide the action's own exception.
+ * exception itself, because the action may make the other calls in a {@code finally} block. An
+ * exception thrown there would hide the action's own exception.
  */
 final class StepConnection implements InvocationHandler {
 
@@ -74,11 +74,11 @@ final class StepConnection implements InvocationHandler {
   }
 
   private IllegalStateException refusal() {
-return new IllegalStateException(
-          ("the action has called %s on its connection, whose transaction also records the step;"
-                  + " leave that to the library. To undo everything, throw an exception")
-              .formatted(forbiddenCall));
-}
+    return new IllegalStateException(
+        ("the action has called %s on its connection, whose transaction also records the step;"
+                + " leave that to the library. To undo everything, throw an exception")
+            .formatted(forbiddenCall));
+  }
 
   @Override
   @SuppressWarnings("ReferenceEquality") // A connection is equal only to itself.

@@ -442,15 +442,16 @@ class CallerTransactionsTest extends OnEachDatabase {
     var manager = new DataSourceTransactionManager(pool);
     TransactionTemplate separate = transactions(pool);
     separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-    Runnable callback = () -> {
-      var inner = manager.getTransaction(separate);
-      afterCommit(() -> {});
-      new JdbcTemplate(pool).update("UPDATE account SET balance = 1");
-      durable.run("undone", "p", "x", LONG);
-      manager.rollback(inner);
-      new JdbcTemplate(pool).update("UPDATE account SET balance = balance + 2");
-      durable.run("kept", "p", "x", LONG);
-    };
+    Runnable callback =
+        () -> {
+          var inner = manager.getTransaction(separate);
+          afterCommit(() -> {});
+          new JdbcTemplate(pool).update("UPDATE account SET balance = 1");
+          durable.run("undone", "p", "x", LONG);
+          manager.rollback(inner);
+          new JdbcTemplate(pool).update("UPDATE account SET balance = balance + 2");
+          durable.run("kept", "p", "x", LONG);
+        };
     transactions(pool).executeWithoutResult(transaction -> afterCommit(callback));
 
     assertThat(balance()).isEqualTo("2");

@@ -56,42 +56,38 @@ class ChildExecutionsTest extends OnEachDatabase {
 
   /** Starts a process whose program {@code parent} runs the child that its input names. */
   static Durable startWithParentProgram(DurableFixture fixture) {
- return fixture.start(
-            fixture
-                .builder()
-                .program(
-                    "fails",
-                    String.class,
-                    String.class,
-                    (context, input) -> {
-                      throw new IllegalStateException("no " + input);
-                    })
-                .program(
-                    "waits",
-                    String.class,
-                    String.class,
-                    (context, input) -> context.call("never", LONG, String.class).await())
-                .program(
-                    "parent",
-                    String.class,
-                    String.class,
-                    (context, input) -> {
-                      Duration within =
-                          Duration.ofMillis(context.id().equals("late") ? 50 : 60_000);
-                      try {
-                        return context
-                            .startChild("child", input, "luck", within, String.class)
-                            .await();
-                      } catch (StepFailedException e) {
-                        return e.toString();
-                      }
-                    }));
-}
+    return fixture.start(
+        fixture
+            .builder()
+            .program(
+                "fails",
+                String.class,
+                String.class,
+                (context, input) -> {
+                  throw new IllegalStateException("no " + input);
+                })
+            .program(
+                "waits",
+                String.class,
+                String.class,
+                (context, input) -> context.call("never", LONG, String.class).await())
+            .program(
+                "parent",
+                String.class,
+                String.class,
+                (context, input) -> {
+                  Duration within = Duration.ofMillis(context.id().equals("late") ? 50 : 60_000);
+                  try {
+                    return context.startChild("child", input, "luck", within, String.class).await();
+                  } catch (StepFailedException e) {
+                    return e.toString();
+                  }
+                }));
+  }
 
   /** Starts a parent that returns the result of its child, or the text of the child's failure. */
   private Durable startParent(String id) {
-    Durable durable =
-        startWithParentProgram(fixture);
+    Durable durable = startWithParentProgram(fixture);
     durable.run(id, "parent", id.equals("e") ? "fails" : "waits", LONG);
     return durable;
   }

@@ -31,5 +31,4 @@ final class CountedStep {
         .withMessageContaining(why);
     assertThat(attempts).hasValue(1);
   }
-
 }

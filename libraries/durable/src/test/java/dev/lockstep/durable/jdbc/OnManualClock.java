@@ -11,6 +11,13 @@ abstract class OnManualClock extends OnEachDatabase {
   static final Duration LEASE = Duration.ofMillis(300);
 
   @SuppressWarnings("NullAway.Init")
+  DurableFixture.ManualClock clock;
+
+  @BeforeEach
+  void createClock() {
+    clock = fixture.new ManualClock();
+  }
+
   /** Repeatedly lets most of a lease pass, and waits each time until the lease is renewed. */
   void assertIsRenewed(String id, int times) throws InterruptedException {
     for (int i = 0; i < times; i++) {
@@ -33,5 +40,4 @@ abstract class OnManualClock extends OnEachDatabase {
           return input;
         });
   }
-
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import dev.lockstep.parts.InboxTable;
 import static dev.lockstep.durable.jdbc.DurableFixture.execute;
 import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static dev.lockstep.durable.jdbc.MessageTables.INBOX;
@@ -15,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.parts.InboxTable;
 import dev.lockstep.parts.OutboxTable;
 import dev.lockstep.waiting.Waiting;
 import java.sql.Connection;
@@ -237,15 +237,18 @@ class OutboxTransactionsTest extends OnEachDatabase {
   @Test
   void messages_share_the_transaction_of_a_step() throws Exception {
     CountedStep step = new CountedStep();
-    Handle<String> handle = step.start(fixture, connection -> {
-      InboxTable.Effect effect = () -> OUTBOX.insert(connection, "reply");
-      boolean first = INBOX.applyInTransaction(connection, "shop", 1, effect);
-      boolean second = INBOX.applyInTransaction(connection, "shop", 1, effect);
-      if (step.attempts.get() == 1) {
-        throw new SQLException("again", "40001");
-      }
-      return first + " " + second;
-    });
+    Handle<String> handle =
+        step.start(
+            fixture,
+            connection -> {
+              InboxTable.Effect effect = () -> OUTBOX.insert(connection, "reply");
+              boolean first = INBOX.applyInTransaction(connection, "shop", 1, effect);
+              boolean second = INBOX.applyInTransaction(connection, "shop", 1, effect);
+              if (step.attempts.get() == 1) {
+                throw new SQLException("again", "40001");
+              }
+              return first + " " + second;
+            });
 
     assertThat(handle.get(DurableFixture.TIMEOUT)).isEqualTo("true false");
     assertThat(numbers(fixture.url, "SELECT number FROM outbox")).hasSize(1);
@@ -254,7 +257,8 @@ class OutboxTransactionsTest extends OnEachDatabase {
   @Test
   void the_inbox_confirms_nothing_within_a_step() throws SQLException {
     List<Boolean> confirmed = new CopyOnWriteArrayList<>();
-    DurableFixture.assertFails(new CountedStep().start(fixture, connection -> "" + confirmed.add(receive(connection, 1))));
+    DurableFixture.assertFails(
+        new CountedStep().start(fixture, connection -> "" + confirmed.add(receive(connection, 1))));
 
     assertThat(confirmed).isEmpty();
     assertThat(effects(fixture.url)).isEmpty();

@@ -11,19 +11,11 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the databases in which one transaction can write while another is open. */
 @OnEachDatabase.On({Database.H2, Database.POSTGRESQL})
 class RowLocksTest extends OnManualClock {
-
-  private DurableFixture.ManualClock clock;
-
-  @BeforeEach
-  void createClock() {
-    clock = fixture.new ManualClock();
-  }
 
   /** Runs {@code action} while another transaction holds the lock of an execution. */
   private void whileLocked(String id, JdbcProxies.Callback action) throws Exception {

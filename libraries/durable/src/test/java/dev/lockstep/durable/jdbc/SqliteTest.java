@@ -1,10 +1,5 @@
 package dev.lockstep.durable.jdbc;
 
-import java.util.concurrent.CompletableFuture;
-import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.junit.jupiter.api.Tag;
 import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static dev.lockstep.durable.jdbc.DurableFixture.assertFails;
@@ -23,16 +18,22 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the settings of SQLite, and its single writer. */
 class SqliteTest {
@@ -362,17 +363,22 @@ class SqliteTest {
   @Tag("ci")
   void an_action_can_wait_for_the_calls_of_another_thread() throws Exception {
     fixture.execute("CREATE TABLE booked (entry)");
-    Handle<String> handle = transact(fixture.pool, connection -> {
-      execute(connection, "INSERT INTO booked VALUES ('debit')");
-      FutureTask<String> calls = new FutureTask<>(() -> {
-        String result = durable().<String>run("f", "p", "x", LONG).get(TIMEOUT);
-        return result + durable().cancel("f");
-      });
-      Thread.ofPlatform().start(calls);
-      String result = calls.get();
-      execute(connection, "INSERT INTO booked VALUES ('credit')");
-      return result;
-    });
+    Handle<String> handle =
+        transact(
+            fixture.pool,
+            connection -> {
+              execute(connection, "INSERT INTO booked VALUES ('debit')");
+              FutureTask<String> calls =
+                  new FutureTask<>(
+                      () -> {
+                        String result = durable().<String>run("f", "p", "x", LONG).get(TIMEOUT);
+                        return result + durable().cancel("f");
+                      });
+              Thread.ofPlatform().start(calls);
+              String result = calls.get();
+              execute(connection, "INSERT INTO booked VALUES ('credit')");
+              return result;
+            });
 
     assertThat(handle.get(TIMEOUT)).isEqualTo("xfalse");
     assertThat(fixture.text("SELECT GROUP_CONCAT(entry) FROM booked")).isEqualTo("debit,credit");
@@ -380,44 +386,90 @@ class SqliteTest {
   }
 
   @Test
-  void a_spring_transaction_can_read_before_it_starts_an_execution(@TempDir Path folder) throws Exception {
+  void a_spring_transaction_can_read_before_it_starts_an_execution(@TempDir Path folder)
+      throws Exception {
     DataSource source = Durable.sqlite(folder.resolve("orders.db"));
-    TransactionTemplate template = new TransactionTemplate(new DataSourceTransactionManager(source));
+    TransactionTemplate template =
+        new TransactionTemplate(new DataSourceTransactionManager(source));
     JdbcTemplate jdbc = new JdbcTemplate(source);
     try (Durable durable = fixture.running(source, (context, input) -> input).start()) {
-      Runnable startNext = () -> {
-        for (int i = 0; i < 10; i++) {
-          template.executeWithoutResult(transaction -> durable.run("e" + jdbc.queryForList("SELECT id FROM durable_execution").size(), "p", "", LONG));
-        }
-      };
+      Runnable startNext =
+          () -> {
+            for (int i = 0; i < 10; i++) {
+              template.executeWithoutResult(
+                  transaction ->
+                      durable.run(
+                          "e" + jdbc.queryForList("SELECT id FROM durable_execution").size(),
+                          "p",
+                          "",
+                          LONG));
+            }
+          };
       CompletableFuture<Void> other = CompletableFuture.runAsync(startNext);
       startNext.run();
       other.get();
 
       template.setReadOnly(true);
-      template.executeWithoutResult(transaction -> {
-        assertThat(durable.find(ExecutionSearch.all())).hasSize(20);
-        assertThat(CompletableFuture.runAsync(() -> durable.run("beside", "p", "", LONG))).succeedsWithin(TIMEOUT);
-      });
+      template.executeWithoutResult(
+          transaction -> {
+            assertThat(durable.find(ExecutionSearch.all())).hasSize(20);
+            assertThat(CompletableFuture.runAsync(() -> durable.run("beside", "p", "", LONG)))
+                .succeedsWithin(TIMEOUT);
+          });
     }
   }
 
   @Test
   void a_start_that_fails_does_not_fail_the_others_in_its_batch() throws Exception {
     Durable durable = fixture.start(fixture.running((context, input) -> input).concurrency(0));
-    fixture.execute("CREATE TRIGGER refuse AFTER INSERT ON durable_execution WHEN NEW.id = 'b' BEGIN SELECT RAISE(ABORT, 'no'); END");
+    fixture.execute(
+        "CREATE TRIGGER refuse AFTER INSERT ON durable_execution WHEN NEW.id = 'b' BEGIN SELECT"
+            + " RAISE(ABORT, 'no'); END");
     List<FutureTask<Handle<String>>> calls = new ArrayList<>();
-    fixture.whileLocked("DELETE FROM durable_queue", () -> {
-      for (String id : List.of("a", "b", "c")) {
-        calls.add(new FutureTask<>(() -> durable.run(id, "p", "", LONG)));
-        Thread thread = Thread.ofPlatform().start(calls.getLast());
-        DurableFixture.until(() -> thread.getState() != Thread.State.RUNNABLE);
-      }
-    });
+    fixture.whileLocked(
+        "DELETE FROM durable_queue",
+        () -> {
+          for (String id : List.of("a", "b", "c")) {
+            calls.add(new FutureTask<>(() -> durable.run(id, "p", "", LONG)));
+            Thread thread = Thread.ofPlatform().start(calls.getLast());
+            DurableFixture.until(() -> thread.getState() != Thread.State.RUNNABLE);
+          }
+        });
 
     assertThat(calls.get(0)).succeedsWithin(TIMEOUT);
     assertThat(calls.get(1)).failsWithin(TIMEOUT);
     assertThat(calls.get(2)).succeedsWithin(TIMEOUT);
-    assertThat(durable.find(ExecutionSearch.all())).extracting(Summary::id).containsExactly("a", "c");
+    assertThat(durable.find(ExecutionSearch.all()))
+        .extracting(Summary::id)
+        .containsExactly("a", "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      ints = {
+        TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+        TransactionDefinition.PROPAGATION_NOT_SUPPORTED
+      })
+  void a_suspended_transaction_gives_up_an_unused_lock_but_not_its_snapshot(
+      int propagation, @TempDir Path folder) {
+    DataSource source = Durable.sqlite(folder.resolve("orders.db"));
+    var manager = new DataSourceTransactionManager(source);
+    TransactionTemplate inner = new TransactionTemplate(manager);
+    inner.setPropagationBehavior(propagation);
+    try (Durable durable = fixture.running(source, (context, input) -> input).start()) {
+      var outer = manager.getTransaction(null);
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+      inner.executeWithoutResult(transaction -> durable.run("inner", "p", "", LONG));
+      assertThat(durable.find(ExecutionSearch.all())).isEmpty();
+      manager.commit(outer);
+
+      outer = manager.getTransaction(null);
+      durable.run("undone", "p", "", LONG);
+      inner.executeWithoutResult(transaction -> durable.status("inner"));
+      manager.rollback(outer);
+      assertThat(durable.find(ExecutionSearch.all()))
+          .extracting(Summary::id)
+          .containsExactly("inner");
+    }
   }
 }

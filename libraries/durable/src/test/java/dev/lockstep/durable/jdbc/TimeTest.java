@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,13 +19,6 @@ import org.junit.jupiter.api.Test;
  * expired.
  */
 class TimeTest extends OnManualClock {
-
-  private DurableFixture.ManualClock clock;
-
-  @BeforeEach
-  void createClock() {
-    clock = fixture.new ManualClock();
-  }
 
   private DurableBuilder asking() {
     return clock.of(

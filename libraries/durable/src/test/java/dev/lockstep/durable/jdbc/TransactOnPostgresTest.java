@@ -7,7 +7,6 @@ import static dev.lockstep.durable.jdbc.DurableFixture.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests transactional steps whose transactions PostgreSQL ends or refuses to commit. */
@@ -21,7 +20,8 @@ class TransactOnPostgresTest extends OnPostgres {
         "CREATE TABLE seen (id INT UNIQUE DEFERRABLE INITIALLY DEFERRED)",
         "INSERT INTO seen VALUES (1)");
     Handle<String> handle =
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               execute(connection, "INSERT INTO seen VALUES (1)");
               return "new";
@@ -36,7 +36,8 @@ class TransactOnPostgresTest extends OnPostgres {
   @Test
   void a_transaction_that_always_hits_the_idle_timeout_is_given_up() {
     Handle<String> handle =
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               String session = DurableFixture.text(connection, "SELECT pg_backend_pid()");
               execute(connection, "SET LOCAL idle_in_transaction_session_timeout = 5");

@@ -27,7 +27,8 @@ class TransactTest extends OnEachDatabase {
   @Test
   void an_exception_without_an_sql_state_fails_the_step() {
     Handle<String> handle =
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               throw new SQLException("no such account");
             });
@@ -39,7 +40,8 @@ class TransactTest extends OnEachDatabase {
   @Test
   void a_broken_connection_to_another_server_fails_the_step() {
     Handle<String> handle =
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               throw new SQLException("the other server is away", "08006");
             });
@@ -51,7 +53,8 @@ class TransactTest extends OnEachDatabase {
   void a_step_is_repeated_after_a_deadlock_even_if_a_library_wraps_the_exception()
       throws InterruptedException {
     Handle<String> handle =
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               if (step.attempts.get() == 1) {
                 throw new IllegalStateException(new SQLException("deadlock detected", "40P01"));
@@ -76,7 +79,8 @@ class TransactTest extends OnEachDatabase {
       throws InterruptedException {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)", "INSERT INTO seen VALUES (1)");
     Handle<String> handle =
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               try {
                 execute(connection, "INSERT INTO seen VALUES (1)");
@@ -96,7 +100,8 @@ class TransactTest extends OnEachDatabase {
   private void assertForbidden(String what, InTransaction<String> action) {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)");
     step.assertFailsOnce(
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               execute(connection, "INSERT INTO seen VALUES (1)");
               return action.run(connection);
@@ -184,7 +189,8 @@ class TransactTest extends OnEachDatabase {
   void an_action_may_use_savepoints_and_unwrap_its_connection() throws InterruptedException {
     fixture.execute("CREATE TABLE seen (id INT PRIMARY KEY)", "INSERT INTO seen VALUES (1)");
     Handle<String> handle =
-        step.start(fixture, 
+        step.start(
+            fixture,
             connection -> {
               Savepoint before = connection.setSavepoint();
               try {

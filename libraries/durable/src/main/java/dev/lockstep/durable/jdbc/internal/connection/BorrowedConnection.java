@@ -1,12 +1,12 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import java.util.Objects;
-import java.time.Duration;
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;

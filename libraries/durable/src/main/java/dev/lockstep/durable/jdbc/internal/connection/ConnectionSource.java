@@ -183,6 +183,9 @@ public final class ConnectionSource implements AutoCloseable {
       if (bound != null) {
         return bound;
       }
+      if (database instanceof SqliteDataSource own) {
+        own.releaseUnusedLock();
+      }
     }
     Connection shared = callers.sharedConnection();
     return shared == null

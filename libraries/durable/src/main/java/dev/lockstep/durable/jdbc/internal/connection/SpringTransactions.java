@@ -134,12 +134,15 @@ final class SpringTransactions {
     return count;
   }
 
-  private boolean hasTransactionEnded(Connection connection) throws ReflectiveOperationException, SQLException {
+  private boolean hasTransactionEnded(Connection connection)
+      throws ReflectiveOperationException, SQLException {
     if (!ask("isSynchronizationActive")) {
       return ask("isActualTransactionActive");
     }
-    // The callback may have begun a transaction with a listener of its own class, so the stack is never reason enough to commit the application's changes.
-    return isInAfterCommit() && (connection.getAutoCommit() || !SqlDialect.of(connection).hasChanges(connection));
+    // The callback may have begun a transaction with a listener of its own class, so the stack is
+    // never reason enough to commit the application's changes.
+    return isInAfterCommit()
+        && (connection.getAutoCommit() || !SqlDialect.of(connection).hasChanges(connection));
   }
 
   /** Returns whether a connection is in a transaction of Spring that is not read-only. */

@@ -135,7 +135,12 @@ public enum SqlDialect {
     return switch (this) {
       case SQLITE -> new SqliteSession(connection).hasChanges();
       case POSTGRESQL -> queryString(connection, "SELECT txid_current_if_assigned()") != null;
-      case H2, OLD_H2 -> queryString(connection, "SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID() AND CONTAINS_UNCOMMITTED") != null;
+      case H2, OLD_H2 ->
+          queryString(
+                  connection,
+                  "SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID() AND"
+                      + " CONTAINS_UNCOMMITTED")
+              != null;
     };
   }
 

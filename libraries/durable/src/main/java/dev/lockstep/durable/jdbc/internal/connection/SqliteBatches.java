@@ -50,6 +50,7 @@ final class SqliteBatches {
   private final class Batch {
     private final List<Change<?>> changes = new ArrayList<>();
     private boolean hasBegun;
+    private boolean isClosed;
     private boolean isApplied;
 
     void lead(SqliteWriter writer, Change<?> own) {
@@ -57,11 +58,12 @@ final class SqliteBatches {
         boolean unused = writer.writeInGroup(this::apply);
         changes.forEach(change -> change.committed.complete(true));
       } catch (SQLException | RuntimeException | Error e) {
-        if (!hasBegun) {
-          takeWaiting();
+        if (!isClosed) {
+          close();
         }
         // Neither one bad change nor the leader's interrupt may fail the other changes.
-        boolean failsAll = hasBegun ? isApplied || changes.size() == 1 : !Thread.currentThread().isInterrupted();
+        boolean failsAll =
+            hasBegun ? isApplied || changes.size() == 1 : !Thread.currentThread().isInterrupted();
         for (Change<?> change : changes) {
           if (failsAll || (!hasBegun && change.equals(own))) {
             change.committed.completeExceptionally(e);
@@ -74,17 +76,24 @@ final class SqliteBatches {
 
     private boolean apply(BorrowedConnection borrowed) throws SQLException {
       hasBegun = true;
-      takeWaiting();
-      for (Change<?> change : changes) {
+      // Each thread has at most one change, so this loop ends.
+      for (Change<?> next = waiting.poll(); next != null; next = waiting.poll()) {
+        changes.add(next);
+        next.apply(borrowed);
+      }
+      int applied = changes.size();
+      close();
+      for (Change<?> change : changes.subList(applied, changes.size())) {
         change.apply(borrowed);
       }
       isApplied = true;
       return true;
     }
 
-    private void takeWaiting() {
+    private void close() {
       // In this order, a change that is not taken finds a new leader.
       hasLeader.set(false);
+      isClosed = true;
       for (Change<?> next = waiting.poll(); next != null; next = waiting.poll()) {
         changes.add(next);
       }

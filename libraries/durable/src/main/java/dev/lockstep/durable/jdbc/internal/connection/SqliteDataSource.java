@@ -1,18 +1,19 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.lang.reflect.InvocationTargetException;
+import java.io.PrintWriter;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,26 @@ public final class SqliteDataSource implements DataSource {
 
   @Override
   public Connection getConnection() throws SQLException {
-    return spring == null ? open() : (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Connection.class}, new EarlyLock(open(), spring));
+    releaseUnusedLock();
+    return spring == null
+        ? open()
+        : (Connection)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Connection.class},
+                new EarlyLock(open(), spring));
+  }
+
+  /** Keeps this thread from waiting for its own suspended transaction, if that has only read. */
+  void releaseUnusedLock() throws SQLException {
+    for (Map.Entry<EarlyLock, Thread> holder : new HashMap<>(lockHolders).entrySet()) {
+      EarlyLock lock = holder.getKey();
+      if (holder.getValue().equals(Thread.currentThread())
+          && lock.savepoints == 0
+          && new SqliteSession(lock.connection).unlockIfUnchanged()) {
+        lockHolders.remove(lock);
+      }
+    }
   }
 
   /** Opens a connection of the driver. */
@@ -107,13 +127,15 @@ public final class SqliteDataSource implements DataSource {
   }
 
   /**
-   * Takes the write lock at the first statement of a Spring transaction that may write. SQLite cannot
-   * wait for the lock after a read. The driver's mode IMMEDIATE would also hold the lock in read-only transactions, and between transactions.
+   * Takes the write lock at the first statement of a Spring transaction that may write. SQLite
+   * cannot wait for the lock after a read. The driver's mode IMMEDIATE would also hold the lock in
+   * read-only transactions, and between transactions.
    */
   private final class EarlyLock implements InvocationHandler {
     private final Connection connection;
     private final SpringTransactions transactions;
     private boolean isUnused;
+    private int savepoints;
 
     EarlyLock(Connection connection, SpringTransactions transactions) {
       this.connection = connection;
@@ -122,16 +144,23 @@ public final class SqliteDataSource implements DataSource {
 
     @Override
     @SuppressWarnings("ReferenceEquality") // A connection is equal only to itself.
-    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
+        throws Throwable {
       switch (method.getName()) {
         case "equals" -> {
           return proxy == arguments[0];
         }
         case "setAutoCommit" -> isUnused = connection.getAutoCommit() && !(Boolean) arguments[0];
-        case "createStatement", "prepareStatement", "setSavepoint" -> lockIfFirst();
+        case "createStatement", "prepareStatement" -> lockIfFirst();
+        case "setSavepoint" -> {
+          lockIfFirst();
+          savepoints++;
+        }
+        case "releaseSavepoint" -> savepoints--;
         case "commit", "rollback", "close" -> {
           if (method.getParameterCount() == 0) {
             isUnused = false;
+            savepoints = 0;
             lockHolders.remove(this);
           }
         }
@@ -146,7 +175,10 @@ public final class SqliteDataSource implements DataSource {
 
     private void lockIfFirst() throws SQLException {
       // An inner transaction must not wait for its own thread, because it may only want to read.
-      if (isUnused && !lockHolders.containsValue(Thread.currentThread()) && !ConnectionSource.isInStep() && transactions.mayWrite(connection)) {
+      if (isUnused
+          && !lockHolders.containsValue(Thread.currentThread())
+          && !ConnectionSource.isInStep()
+          && transactions.mayWrite(connection)) {
         new SqliteSession(connection).lockBeforeFirstStatement();
         lockHolders.put(this, Thread.currentThread());
       }

@@ -163,6 +163,20 @@ final class SqliteSession {
     }
   }
 
+  /** Gives up the write lock but keeps the snapshot, or returns false if there are changes. */
+  boolean unlockIfUnchanged() throws SQLException {
+    if (hasChanges()) {
+      return false;
+    }
+    // A query whose row is unread keeps the snapshot (https://sqlite.org/lang_transaction.html).
+    try (Statement reader = connection.createStatement()) {
+      reader.execute("SELECT COUNT(*) FROM sqlite_master");
+      execute("COMMIT");
+      execute("BEGIN");
+    }
+    return true;
+  }
+
   private void beginAgainWithLock() throws SQLException {
     try {
       disableBusyHandler();
@@ -175,11 +189,17 @@ final class SqliteSession {
   }
 
   /**
-   * Returns whether the open transaction has changed a page. Only then does SQLite ignore a request
-   * to leave WAL mode, instead of refusing it ({@code sqlite3PagerOkToChangeJournalMode}).
+   * Returns whether the open transaction is lost, or has changed a page. Only after a change does
+   * SQLite ignore a request to leave WAL mode, instead of refusing it ({@code
+   * sqlite3PagerOkToChangeJournalMode}).
    */
   boolean hasChanges() {
-    return !beginIfNone() && tryExecute("PRAGMA main.journal_mode = TRUNCATE");
+    if (beginIfNone()) {
+      // A new transaction would hide from later checks that SQLite has rolled back.
+      tryExecute("ROLLBACK");
+      return true;
+    }
+    return tryExecute("PRAGMA main.journal_mode = TRUNCATE");
   }
 
   /** Waits for the write lock in a transaction that the application has begun. */

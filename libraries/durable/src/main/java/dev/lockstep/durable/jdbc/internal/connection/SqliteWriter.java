@@ -1,18 +1,18 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.Semaphore;
 import dev.lockstep.durable.jdbc.internal.h2.DeferredInterrupt;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +24,7 @@ public final class SqliteWriter {
 
   private static final int MAX_GROUP_SIZE = 64;
 
-  /**
-   * The interval at which a waiting thread checks that its wait can still end.
-   */
+  /** The interval at which a waiting thread checks that its wait can still end. */
   private static final long CHECK_MILLIS = 100;
 
   /**
@@ -49,7 +47,11 @@ public final class SqliteWriter {
     boolean mayBeDeadlocked() {
       return borrowed.isIdleFor(DEADLOCK_TIMEOUT)
           && thread.getState() != Thread.State.RUNNABLE
-          && Arrays.stream(thread.getStackTrace()).noneMatch(frame -> frame.getClassName().equals(Thread.class.getName()) && frame.getMethodName().equals("sleep"));
+          && Arrays.stream(thread.getStackTrace())
+              .noneMatch(
+                  frame ->
+                      frame.getClassName().equals(Thread.class.getName())
+                          && frame.getMethodName().equals("sleep"));
     }
   }
 
@@ -165,7 +167,8 @@ public final class SqliteWriter {
       try {
         return applyInGroup(group, work);
       } finally {
-        if (++group.size >= MAX_GROUP_SIZE || !(firstInLine.hasQueuedThreads() || firstInLine.isLocked())) {
+        if (++group.size >= MAX_GROUP_SIZE
+            || !(firstInLine.hasQueuedThreads() || firstInLine.isLocked())) {
           commitOpenGroup();
         }
         endTurn(Thread.currentThread());
@@ -257,10 +260,10 @@ public final class SqliteWriter {
 
   /** Returns this thread's own exception for a failure in another thread. */
   static SQLException sharedFailure(ExecutionException e) {
-return e.getCause() instanceof SQLException failure
-              ? new SQLException(failure.getMessage(), SqlDialect.stateOf(failure), failure)
-              : new SQLException(e.getCause());
-}
+    return e.getCause() instanceof SQLException failure
+        ? new SQLException(failure.getMessage(), SqlDialect.stateOf(failure), failure)
+        : new SQLException(e.getCause());
+  }
 
   private void awaitTurn() throws SQLException {
     if (hasTurn()) {

@@ -1,11 +1,11 @@
 package dev.lockstep.durable.jdbc.internal.table;
 
-import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import dev.lockstep.durable.Promise;
 import dev.lockstep.durable.PromiseState;
 import dev.lockstep.durable.TaskState;
 import dev.lockstep.durable.execution.Execution;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
+import dev.lockstep.durable.jdbc.internal.connection.TransactionKind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
