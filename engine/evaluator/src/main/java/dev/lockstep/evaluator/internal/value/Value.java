@@ -98,7 +98,10 @@ public final class Value {
   }
 
   private static Value atom(byte kind, int number, String text, char type) {
-    Value atom = new Value(kind, mix(((kind + 1L) << 40) + number), number, NO_ITEMS, null, type);
+    // Another spec may give the same rank to a model value of another type, and all specs share
+    // the OrderCache.
+    long hash = mix(((long) type << 48) + ((kind + 1L) << 40) + number);
+    Value atom = new Value(kind, hash, number, NO_ITEMS, null, type);
     atom.attachment = text;
     return atom;
   }

@@ -42,6 +42,16 @@ final class ValueTest {
     }
   }
 
+  @Test
+  void a_comparison_in_one_spec_does_not_hide_a_type_error_in_another() {
+    Value first = Value.sequence(Value.modelValue("n_1", 1, 'n'));
+    Value sameType = Value.sequence(Value.modelValue("n_2", 2, 'n'));
+    Value otherType = Value.sequence(Value.modelValue("k_1", 2, 'k'));
+
+    assertThat(Sets.of(first, sameType).elements()).hasSize(2);
+    assertThatThrownBy(() -> Sets.of(first, otherType)).hasMessageContaining("compared");
+  }
+
   private static Value rebuilt(Value value) {
     return switch (value.kind()) {
       case Value.SET -> Sets.of(value.items().clone());

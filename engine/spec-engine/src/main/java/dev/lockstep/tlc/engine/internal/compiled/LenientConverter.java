@@ -15,7 +15,7 @@ public final class LenientConverter extends CachingConverter {
   @Override
   protected Value convert(tlc2.value.impl.Value value) {
     if (value instanceof ModelValue model) {
-      return Value.modelValue(model.val.toString(), model.val.getTok());
+      return Value.modelValue(model.val.toString(), model.val.getTok(), model.type);
     }
     try {
       if (TlcValues.hasComputedSize(value)) {
