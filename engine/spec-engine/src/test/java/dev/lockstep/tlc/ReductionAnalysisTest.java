@@ -62,6 +62,7 @@ class ReductionAnalysisTest extends SmallModelTestBase {
         "\\E n \\in {x} : LET J == INSTANCE Inner WITH a <- x, b <- n IN J!Low /\\ I!Step; x < 2;"
             + " INVARIANT Extra",
         "Flip /\\ h' = IF h = 0 THEN 1 ELSE 9 \\div h; x < 2; INVARIANT Extra",
+        "[Flip /\\ Log]_vars; x < 2 /\\ h \\in Nat; INVARIANT Extra",
         "LET unused == h > 0 IN UNCHANGED vars /\\ UNCHANGED h; x < 2; INVARIANT Extra"
       })
   void a_history_that_feeds_only_itself_is_sound(String next, String extra, String config)
@@ -83,6 +84,7 @@ class ReductionAnalysisTest extends SmallModelTestBase {
         "Flip /\\ Log /\\ PrintT(TLCSet(1, h)); TRUE; ``; Model.tla:15",
         "Flip /\\ Log; ~ENABLED (x' = x /\\ h' = h % 9 /\\ <<TRUE>>_vars); INVARIANT Extra;"
             + " Model.tla:16",
+        "[Flip]_vars /\\ h' = h % 9; TRUE; ``; Model.tla:15",
         "Flip /\\ Log /\\ h < 9; TRUE; ``; Model.tla:15",
         "Flip /\\ Log /\\ h' < 9; TRUE; ``; Model.tla:15",
         "Flip /\\ Log /\\ h' = 1; TRUE; ``; Model.tla:15",
@@ -138,6 +140,7 @@ class ReductionAnalysisTest extends SmallModelTestBase {
         "0; s \\div 2 = 0 /\\ s' = s + 1; s \\div 2",
         "[a |-> 0, h |-> 0]; s' = [s EXCEPT !.h = 1, !.a = s.h]; [s EXCEPT !.h = 0]",
         "<<0, 0>>; \\E i \\in 1..2 : s[i] = 0 /\\ s' = s; s[1]",
+        "[p |-> <<>>, q |-> 0]; s.q = 0 /\\ s' = s; [s.p EXCEPT ![1] = s.q]",
         "<<0, 0>>; s' = Append(Tail(s), 1); Head(s)",
         "<<0, 1>>; s[1] = 0 /\\ s' = s; {s[1], s[2]}",
         "[i \\in 1..3 |-> 0]; s[3] = 0 /\\ s' = s; [i \\in 1..2 |-> s[i]]",
@@ -154,6 +157,7 @@ class ReductionAnalysisTest extends SmallModelTestBase {
       quoteCharacter = '`',
       value = {
         "\\E p \\in 1..2 : Go(p) \\/ Back(p); WF_vars(Next)",
+        "\\E p \\in 1..2 : Go(p) \\/ Spin(p); \\A p \\in 1..2 : WF_vars(Go(p) \\/ Spin(p))",
         "\\E p \\in 1..2 : Go(p) \\/ Back(p); \\A p \\in 1..2 : WF_vars(Go(p) \\/ Back(p)) /\\"
             + " SF_vars(Go(p))"
       })
@@ -172,7 +176,7 @@ class ReductionAnalysisTest extends SmallModelTestBase {
       })
   void fairness_that_depends_on_the_history_is_named(String next, String fairness)
       throws Exception {
-    assertThat(fair(next, fairness)).anyMatch(text -> text.contains("Model.tla:9"));
+    assertThat(fair(next, fairness)).anyMatch(text -> text.contains("Model.tla:10"));
   }
 
   @ParameterizedTest
@@ -260,6 +264,69 @@ Moves == [][load' = load \\/ Pick({n \\in Node : load'[n] # load[n]}) \\in up]_l
     assertThat(warnings(body, config + "Reset")).anyMatch(text -> text.contains("Model.tla:12"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      value = {
+        "<<>>; Append(h, p); h \\in Seq(1..2); false",
+        "<<>>; Append(h, p + 1); h \\in Seq(1..2); true",
+        "{}; h \\cup {p}; h \\subseteq 1..2; false",
+        "{}; h \\cup {p, x}; h \\subseteq 1..2; true",
+        "[i \\in 1..2 |-> 0]; [h EXCEPT ![p] = @ + 1]; h \\in [1..2 -> Nat]; false",
+        "[i \\in 1..2 |-> 9]; [h EXCEPT ![p] = @ - 1]; \\A i \\in 1..2 : h[i] \\in Nat; true",
+        "[i \\in 1..2 |-> 0]; h @@ (3 :> 0); h \\in [1..2 -> Nat]; true"
+      })
+  void the_type_of_a_history_is_accepted_only_if_all_updates_preserve_it(
+      String init, String update, String type, boolean warns) throws Exception {
+    String body =
+        """
+        VARIABLES x, h
+        Init == x = 0 /\\ h = %s
+        Next == x' = x /\\ \\E p \\in 1..2 : h' = %s
+        View == x
+        TypeOK == %s
+        """
+            .formatted(init, update, type);
+
+    assertThat(warnings(body, "INIT Init NEXT Next VIEW View INVARIANT TypeOK").isEmpty())
+        .isEqualTo(!warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void an_update_outside_of_the_domain_is_no_change(int key, boolean warns) throws Exception {
+    String body =
+        """
+        VARIABLES x, h
+        Init == x = <<0>> /\\ h = 0
+        Next == x' = [x EXCEPT ![%d] = 1 - @] /\\ h' = h %% 9
+        View == x
+        Moves == [][x' # x]_<<x, h>>
+        """
+            .formatted(key);
+
+    assertThat(warnings(body, "INIT Init NEXT Next VIEW View PROPERTY Moves").isEmpty())
+        .isEqualTo(!warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      value = {
+        "TLCGet(\"level\") < 9; CONSTRAINT; false",
+        "TLCGet(\"level\") < 9; INVARIANT; true",
+        "[][Cardinality(up) = 1 => [FALSE]_(Pick(up))]_up; PROPERTY; true"
+      })
+  void a_formula_may_distinguish_nodes_through_other_states(
+      String formula, String keyword, boolean warns) throws Exception {
+    String config = "INIT Init NEXT Next SYMMETRY Sym CONSTANTS a = a b = b Node <- Both ";
+
+    assertThat(warnings(NODES + "Extra == " + formula, config + keyword + " Extra").isEmpty())
+        .isEqualTo(!warns);
+  }
+
   private List<String> history(String next, String extra, String config) throws Exception {
     writeModule(
         "Inner", "VARIABLES a, b\nStep == a' = 1 - a /\\ b' = b + a\nLow == b < 9\nReady == a < 2");
@@ -282,6 +349,7 @@ Moves == [][load' = load \\/ Pick({n \\in Node : load'[n] # load[n]}) \\in up]_l
         Move(p, old, new, tag) == pc[p] = old /\\ pc' = [pc EXCEPT ![p] = new] /\\ h' = h + tag
         Go(p) == Move(p, 0, 1, p)
         Back(p) == Move(p, 1, 0, p)
+        Spin(p) == pc[p] = 1 /\\ pc' = [pc EXCEPT ![p] = 1] /\\ h' = h
         Next == %s
         Spec == pc = <<0, 0>> /\\ h = 0 /\\ [][Next]_vars /\\ %s
         View == pc

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.reduction;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -164,6 +165,17 @@ final class Expression {
 
   Expression at(Location other) {
     return new Expression(kind, name, operands, other, constant);
+  }
+
+  /** Returns {@code UNCHANGED} of this expression, as a conjunction of equations. */
+  Expression unchanged(Location place) {
+    List<Expression> equations = new ArrayList<>();
+    for (Expression part : flattened(Kind.TUPLE)) {
+      Expression old = part.is(Kind.VARIABLE) ? part.at(place) : part;
+      Expression primed = new Expression(Kind.PRIME, "", List.of(old), place, null);
+      equations.add(new Expression(Kind.EQUAL, "", List.of(primed, old), place, null));
+    }
+    return new Expression(Kind.AND, "", equations, place, null);
   }
 
   boolean is(Kind other) {

@@ -383,7 +383,7 @@ final class ExpressionExpander {
       case ToolGlobals.OPCODE_nop -> operands.getFirst();
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_dl ->
           operands.size() == 1 ? operands.getFirst() : named(kind, "", operands);
-      case ToolGlobals.OPCODE_unchanged -> unchanged(operands.getFirst());
+      case ToolGlobals.OPCODE_unchanged -> operands.getFirst().unchanged(location);
       case ToolGlobals.OPCODE_noteq -> of(Kind.NOT, named(Kind.EQUAL, "", operands));
       case ToolGlobals.OPCODE_notin -> of(Kind.NOT, named(Kind.IN, "", operands));
       case ToolGlobals.OPCODE_fa, ToolGlobals.OPCODE_rs ->
@@ -418,15 +418,6 @@ final class ExpressionExpander {
       case ToolGlobals.OPCODE_aa -> Kind.CHANGING_ACTION;
       default -> Kind.OPERATOR;
     };
-  }
-
-  private Expression unchanged(Expression subject) {
-    List<Expression> equations = new ArrayList<>();
-    for (Expression part : subject.flattened(Kind.TUPLE)) {
-      Expression here = part.is(Kind.VARIABLE) ? part.at(location) : part;
-      equations.add(of(Kind.EQUAL, of(Kind.PRIME, here), here));
-    }
-    return named(Kind.AND, "", equations);
   }
 
   private Expression javaOperator(SymbolNode operator, List<Expression> operands) {

@@ -37,6 +37,13 @@ final class ModelFormulas {
             : expand(relation);
   }
 
+  /** Returns the conjuncts of the initial predicate. */
+  List<Expression> initial() {
+    return TlcNodes.toList(tool.getInitStateSpec(), Action.class).stream()
+        .map(this::expand)
+        .toList();
+  }
+
   Expression next() {
     return next;
   }
@@ -61,12 +68,17 @@ final class ModelFormulas {
     return properties;
   }
 
-  /** Returns the conjuncts of the constraints on states and on steps. */
+  /**
+   * Returns the conjuncts of the constraints on states and on steps. Of an upper bound on the
+   * level, only the limit remains, because the search keeps the state of a class with the lowest
+   * level.
+   */
   List<Expression> constraints() {
     return Stream.of(tool.getModelConstraints(), tool.getActionConstraints())
         .flatMap(Stream::of)
         .flatMap(
             constraint -> expander.formula(constraint, Context.Empty).flattened(Kind.AND).stream())
+        .map(bound -> bound.applies("<", "\\leq") && isLevel(bound.first()) ? bound.last() : bound)
         .toList();
   }
 
@@ -85,8 +97,7 @@ final class ModelFormulas {
    */
   boolean allAssignments(String variable, Predicate<Expression> test) {
     if (assignments.isEmpty()) {
-      TlcNodes.toList(tool.getInitStateSpec(), Action.class)
-          .forEach(init -> addAssignments(expand(init), Kind.VARIABLE));
+      initial().forEach(init -> addAssignments(init, Kind.VARIABLE));
       addAssignments(next, Kind.PRIME);
     }
     List<Expression> found = assignments.get(variable);

@@ -102,8 +102,10 @@ final class StaticAnalysis {
     Map<String, List<Doubt>> byReader = new LinkedHashMap<>();
     if (!spec.variables().stream().allMatch(view().visible()::showsAllOf)) {
       byReader.put("an action", view().ofAction(model().next()));
-      model().properties().forEach((name, property) -> byReader.put(name, view().of(property)));
-      byReader.put("a constraint", view().ofConstraints());
+      model()
+          .properties()
+          .forEach((name, property) -> byReader.put(name, view().ofProperty(property)));
+      byReader.put("a constraint", view().ofAll(model().constraints()));
       byReader.put("a fairness condition", view().ofAll(model().fairness()));
     }
     List<String> texts = new ArrayList<>();

@@ -35,17 +35,20 @@ final class StepEffects {
     }
 
     boolean keeps(String variable) {
-      return update(variable).filter(update -> update.last().isVariable(variable)).isPresent();
+      return effect(variable)
+          .filter(
+              effect ->
+                  effect.after().isSame(effect.part()) || effect.after().isSame(effect.before()))
+          .isPresent();
     }
 
-    /** Returns the change of a variable, if every step of this disjunct certainly changes it. */
-    Optional<Change> change(String variable) {
-      return update(variable).flatMap(update -> change(update.first().first(), update.last()));
+    Optional<Change> effect(String variable) {
+      return update(variable).map(update -> effect(update.first().first(), update.last()));
     }
 
-    private Optional<Change> change(Expression old, Expression value) {
+    private Change effect(Expression old, Expression value) {
       if (value.is(Kind.EXCEPT) && value.first().isSame(old)) {
-        return change(
+        return effect(
             new Expression(Kind.APPLY, "", List.of(old, value.operand(1)), old.location(), null),
             value.last());
       }
@@ -55,15 +58,13 @@ final class StepEffects {
               .map(Expression::last)
               .findFirst()
               .orElse(old);
-      boolean changes =
-          differ(before, value)
-              || alwaysDiffers(old, value)
-              || conjuncts.stream().anyMatch(guard -> impliesChange(guard, old, value));
-      return changes ? Optional.of(new Change(old, before, value)) : Optional.empty();
+      return new Change(old, before, value);
     }
   }
 
-  /** The only part of a variable that a step changes, with its values before and after the step. */
+  /**
+   * The only part of a variable that a step may change, with its values before and after the step.
+   */
   private record Change(Expression part, Expression before, Expression after) {
     List<Expression> keys() {
       List<Expression> keys = new ArrayList<>();
@@ -76,10 +77,12 @@ final class StepEffects {
 
   private final ModelFormulas model;
   private final VisibleParts visible;
+  private final InductiveTypes types;
 
   StepEffects(ModelFormulas model, VisibleParts visible) {
     this.model = model;
     this.visible = visible;
+    this.types = new InductiveTypes(model);
   }
 
   /** Returns whether the hidden variables in a subscript cannot change the value of a property. */
@@ -110,7 +113,7 @@ final class StepEffects {
         .allMatch(
             step ->
                 (isList && hidden.stream().allMatch(step::keeps))
-                    || witnesses.stream().anyMatch(variable -> step.change(variable).isPresent()));
+                    || witnesses.stream().anyMatch(variable -> change(step, variable).isPresent()));
   }
 
   /**
@@ -133,6 +136,7 @@ final class StepEffects {
                         .allMatch(
                             fair ->
                                 isSame(fair, step)
+                                    || keepHiddenVariables(fair, step)
                                     || differVisibly(fair, step)
                                     || differVisibly(step, fair)));
   }
@@ -151,8 +155,8 @@ final class StepEffects {
       return false;
     }
     for (String variable : visibleUpdates(fair)) {
-      List<Expression> keys = step.change(variable).map(Change::keys).orElse(List.of());
-      List<Expression> ownKeys = fair.change(variable).map(Change::keys).orElse(List.of());
+      List<Expression> keys = change(step, variable).map(Change::keys).orElse(List.of());
+      List<Expression> ownKeys = change(fair, variable).map(Change::keys).orElse(List.of());
       for (int i = 0; keys.size() == ownKeys.size() && i < keys.size(); i++) {
         if (step.names().subList(0, parameters).contains(keys.get(i))) {
           matched.put(keys.get(i), ownKeys.get(i));
@@ -170,12 +174,44 @@ final class StepEffects {
         .allMatch(i -> left.get(i).matches(right.get(i), matched, /* ignoresPrimes= */ false));
   }
 
+  /** Returns whether both disjuncts keep all hidden variables that the first mentions. */
+  private boolean keepHiddenVariables(Disjunct fair, Disjunct step) {
+    return fair.conjuncts().stream()
+        .flatMap(conjunct -> conjunct.variables().stream())
+        .allMatch(name -> visible.showsAllOf(name) || (fair.keeps(name) && step.keeps(name)));
+  }
+
+  /** Returns the change of a variable, if every step of a disjunct certainly changes it. */
+  private Optional<Change> change(Disjunct step, String variable) {
+    return step.effect(variable)
+        .filter(
+            effect ->
+                differ(effect.before(), effect.after())
+                    || (alwaysDiffers(effect.part(), effect.after()) && exists(effect, step))
+                    || step.conjuncts().stream()
+                        .anyMatch(guard -> impliesChange(guard, effect.part(), effect.after())));
+  }
+
+  /** Returns whether the updated part exists. An EXCEPT outside of the domain changes nothing. */
+  private boolean exists(Change effect, Disjunct step) {
+    return step.conjuncts().stream().anyMatch(guard -> evaluates(guard, effect.part()))
+        || types.isDefined(effect.part());
+  }
+
+  private static boolean evaluates(Expression guard, Expression part) {
+    return guard.isSame(part)
+        || ((guard.is(Kind.NOT)
+                || guard.is(Kind.EQUAL)
+                || guard.applies("<", ">", "\\leq", "\\geq", "Len", "Head"))
+            && guard.operands().stream().anyMatch(operand -> evaluates(operand, part)));
+  }
+
   private boolean differVisibly(Disjunct one, Disjunct other) {
     for (String variable : visibleUpdates(one)) {
-      Change change = one.change(variable).orElse(null);
+      Change change = change(one, variable).orElse(null);
       if (change != null
           && (other.keeps(variable)
-              || other.change(variable).filter(second -> differ(change, second)).isPresent())) {
+              || change(other, variable).filter(second -> differ(change, second)).isPresent())) {
         return true;
       }
     }

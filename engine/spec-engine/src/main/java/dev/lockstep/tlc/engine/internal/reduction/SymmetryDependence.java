@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * Finds the expressions that may distinguish the model values of a SYMMETRY. If a model has none,
  * permuting a state permutes its successors and preserves its properties, so the symmetry is sound.
- * The initial predicate does not matter, because the search keeps only states that it has reached.
+ * The initial predicate matters only for the levels of states, because the search keeps only states
+ * that it has reached.
  */
 final class SymmetryDependence {
 
@@ -45,6 +46,9 @@ final class SymmetryDependence {
     analysis.visit(model.next(), List.of());
     analysis.visitAll(model.properties().values(), List.of());
     analysis.visitAll(model.constraints(), List.of());
+    if (analysis.visited.stream().map(Visit::expression).anyMatch(ModelFormulas::isLevel)) {
+      analysis.visitAll(model.initial(), List.of());
+    }
     return analysis.doubts;
   }
 
@@ -101,6 +105,10 @@ final class SymmetryDependence {
       }
       // These operators refer to other states than the guards around them do.
       case PRIME, ENABLED -> visit(expression.first(), List.of());
+      case ACTION_OR_STUTTERING, CHANGING_ACTION -> {
+        visit(expression.first(), singletons);
+        visit(expression.last(), List.of());
+      }
       case SET ->
           visitAll(values.isInvariant(expression) ? List.of() : expression.operands(), singletons);
       default -> {

@@ -44,7 +44,7 @@ final class ViewDependence {
   /** The length at which a path is cut, so that the number of paths stays small. */
   private static final int MAX_PATH_LENGTH = 8;
 
-  private final ModelFormulas model;
+  private final InductiveTypes types;
   private final VisibleParts visible;
   private final StepEffects effects;
 
@@ -54,7 +54,7 @@ final class ViewDependence {
   private final Map<Expression, List<Doubt>> failures = new HashMap<>();
 
   ViewDependence(ModelFormulas model) {
-    this.model = model;
+    this.types = new InductiveTypes(model);
     this.visible = new VisibleParts(model);
     this.effects = new StepEffects(model, visible);
   }
@@ -72,15 +72,11 @@ final class ViewDependence {
     return readAll(formulas, List.of());
   }
 
-  List<Doubt> ofConstraints() {
-    // A breadth-first search keeps the state of a class that has the lowest level.
+  /** Returns the doubts about those conjuncts of an invariant or a property that may be false. */
+  List<Doubt> ofProperty(Expression property) {
     return ofAll(
-        model.constraints().stream()
-            .map(
-                bound ->
-                    bound.applies("<", "\\leq") && ModelFormulas.isLevel(bound.first())
-                        ? bound.last()
-                        : bound)
+        property.flattened(Kind.AND).stream()
+            .filter(conjunct -> !of(conjunct).isEmpty() && !types.isInvariant(conjunct))
             .toList());
   }
 
@@ -111,6 +107,11 @@ final class ViewDependence {
         yield doubts;
       }
       case OR -> alternatives(action.operands(), assigned);
+      case ACTION_OR_STUTTERING ->
+          of(action).isEmpty()
+              ? List.of()
+              : alternatives(
+                  List.of(action.first(), action.last().unchanged(action.location())), assigned);
       case EXISTS -> join(ofAll(action.boundNames()), step(action.last(), assigned));
       case IF, IMPLIES ->
           join(

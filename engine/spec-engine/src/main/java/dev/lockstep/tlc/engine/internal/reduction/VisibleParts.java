@@ -106,9 +106,8 @@ final class VisibleParts {
       String key = base.operand(1).literal();
       if (key == null) {
         return;
-      } else if (overwritten.add(key)
-          && base.first().variables().containsAll(base.last().variables())) {
-        // Another variable would be lost if the key were not in the domain.
+      } else if (overwritten.add(key) && readsOnlyOldValue(base.last(), base)) {
+        // Any other part would be lost if the key were not in the domain.
         add(base.last(), indices);
       }
     }
@@ -116,6 +115,18 @@ final class VisibleParts {
     if (part != null) {
       add(part.select(new Selector.OtherKeys(overwritten)));
     }
+  }
+
+  private static boolean readsOnlyOldValue(Expression value, Expression except) {
+    Expression function = except;
+    while (function.is(Kind.EXCEPT)) {
+      function = function.first();
+    }
+    return (value.is(Kind.APPLY)
+            && value.first().isSame(function)
+            && value.last().isSame(except.operand(1)))
+        || (!value.is(Kind.VARIABLE)
+            && value.operands().stream().allMatch(operand -> readsOnlyOldValue(operand, except)));
   }
 
   /** Returns the part that an expression selects if it uses each index once, or else null. */
