@@ -106,7 +106,7 @@ final class JepsenTextReader {
         hasUnreadableLine = true;
         String reason =
             ("line %d has zero bytes or another encoding than the first line, so events may be"
-                 + " lost. Repair or remove it")
+                    + " lost. Repair or remove it")
                 .formatted(number);
         builder.addNote(LogNote.Kind.DAMAGED_ANSWER.note(reason, number));
       }

@@ -80,8 +80,8 @@ final class H2Setup {
               + (survives
                   ? ""
                   : ". An interrupt would close the H2 file, so steps are not interrupted when"
-                        + " their time is over, their execution is canceled or this process"
-                        + " closes"));
+                      + " their time is over, their execution is canceled or this process"
+                      + " closes"));
     }
     H2Durability durability = null;
     if (file != null && !connection.isReadOnly()) {
