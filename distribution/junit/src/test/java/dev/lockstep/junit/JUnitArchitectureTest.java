@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the dependencies of the package {@code dev.lockstep.junit}: it uses only the kit, the
- * engine and JUnit, and no other package uses it.
+ * engine, the shared parts of results and JUnit, and no other package uses it.
  */
 @Tag("ci")
 class JUnitArchitectureTest {
@@ -33,6 +33,8 @@ class JUnitArchitectureTest {
             "org.jspecify.annotations..",
             "org.junit.jupiter.api..",
             "org.opentest4j..",
+            "dev.lockstep.common.internal.result",
+            "dev.lockstep.common.internal.text",
             "dev.lockstep.junit..",
             "dev.lockstep.driver..",
             "dev.lockstep.paths..",
