@@ -32,12 +32,12 @@ final class ExecutorModel {
 
   private static final long MAX_CACHE_BYTES = 256 << 20;
 
-  /** The model of a check. A later reference of the same check only has further strings. */
+  /** The model of a check. */
   record Reference(UUID check, Broadcast<PortableModel> model) implements Serializable {}
 
   /**
    * An expander, and the numbers of the states in which it has raised warnings. It raises each one
-   * only a few times, so later tasks repeat them, in case Spark or the driver has dropped a report.
+   * only a few times, so later tasks repeat them, in case Spark has lost a report.
    */
   record PooledExpander(LevelExpander expander, List<Long> warned) {}
 
@@ -47,13 +47,14 @@ final class ExecutorModel {
   private final TlcCopy<SpecException> tlc;
   private final TemporaryDirectory files = TemporaryDirectory.create("lockstep-executor-");
   private final PortableModel.Loaded loaded;
+  private final int strings;
   private final Supplier<LevelExpander> factory;
   private final Deque<PooledExpander> idle = new ConcurrentLinkedDeque<>();
 
-  // The lock of the class guards these fields.
-  private int agreedStrings;
-
-  /** The number of tasks that use this model, plus 1 while it is the latest one. */
+  /**
+   * The number of tasks that use this model, plus 1 while it is the latest one. The lock of the
+   * class guards it.
+   */
   private int users = 1;
 
   private ExecutorModel(UUID check, PortableModel model) throws IOException, SpecException {
@@ -67,29 +68,25 @@ final class ExecutorModel {
       files.close();
       throw e;
     }
+    this.strings = model.strings().size();
     int threads =
         SparkEnv.get()
             .conf()
             .getInt("spark.executor.cores", Runtime.getRuntime().availableProcessors());
     long bytes = (long) (Runtime.getRuntime().maxMemory() * CACHE_FRACTION / threads);
     this.factory = LevelExpander.factory(loaded.formulas(), Math.min(bytes, MAX_CACHE_BYTES));
-    this.agreedStrings = model.strings().size();
   }
 
-  /**
-   * Returns the model for the rest of a task. It is loaded again if this executor has numbered a
-   * string otherwise than the driver.
-   */
+  /** Returns the model for the rest of a task. */
   static synchronized ExecutorModel acquire(Reference reference, TaskIo io) throws IOException {
-    PortableModel model = reference.model().value();
     ExecutorModel current = latest;
-    if (current == null || !current.check.equals(reference.check()) || !current.adopts(model)) {
+    if (current == null || !current.check.equals(reference.check())) {
       if (current != null) {
         latest = null;
         release(current);
       }
       try {
-        current = new ExecutorModel(reference.check(), model);
+        current = new ExecutorModel(reference.check(), reference.model().value());
       } catch (SpecException e) {
         throw new IOException("an executor cannot load the model: " + e.getMessage());
       }
@@ -101,16 +98,6 @@ final class ExecutorModel {
     return acquired;
   }
 
-  private boolean adopts(PortableModel model) {
-    if (model.strings().size() > agreedStrings) {
-      if (!loaded.internInOrder(model.strings())) {
-        return false;
-      }
-      agreedStrings = model.strings().size();
-    }
-    return true;
-  }
-
   private static synchronized void release(ExecutorModel model) {
     if (--model.users == 0) {
       model.tlc.giveBack();
@@ -120,6 +107,11 @@ final class ExecutorModel {
 
   PortableModel.Loaded loaded() {
     return loaded;
+  }
+
+  /** Returns a string that a task of this executor has created, if there is one. */
+  @Nullable String createdString() {
+    return loaded.stringAfter(strings).orElse(null);
   }
 
   PooledExpander takeExpander() {

@@ -128,8 +128,7 @@ final class Expansion {
     io.throwIfKilled();
     origins.out().writeLong(originsChecksum.getValue());
     origins.publish();
-    int agreed = round.model().model().value().strings().size();
-    report.newStrings.addAll(model.loaded().stringsAfter(agreed));
+    report.createdString = model.createdString();
     report.send(io, task);
     if (!hasFinding()) {
       model.giveBack(new ExecutorModel.PooledExpander(expander, report.sample.warned()));

@@ -10,8 +10,6 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import scala.Tuple2;
 
@@ -53,8 +51,8 @@ final class Report implements Serializable {
   /** The first finding among the steps. No later state was generated. */
   @Nullable Finding stepFinding;
 
-  /** The strings that the executors have numbered on their own. They void everything else. */
-  final Set<String> newStrings = new LinkedHashSet<>();
+  /** A string that the driver has not numbered. It voids everything else. */
+  @Nullable String createdString;
 
   final Sample sample = new Sample();
 
@@ -114,6 +112,9 @@ final class Report implements Serializable {
     if (stateFinding == null) {
       stateFinding = later.stateFinding;
     }
+    if (createdString == null) {
+      createdString = later.createdString;
+    }
     checked += later.checked;
     generatedInitial += later.generatedInitial;
     distinctInitial += later.distinctInitial;
@@ -125,7 +126,6 @@ final class Report implements Serializable {
     for (int i = 0; i < later.shares.length; i++) {
       shares[i] += later.shares[i];
     }
-    newStrings.addAll(later.newStrings);
     sample.addAll(later.sample);
   }
 }

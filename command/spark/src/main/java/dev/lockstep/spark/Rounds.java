@@ -3,6 +3,7 @@ package dev.lockstep.spark;
 import dev.lockstep.evaluator.internal.store.PredecessorLog;
 import dev.lockstep.spark.Exchange.Channel;
 import dev.lockstep.spark.TaskRdd.Input;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.TemporaryDirectory;
 import dev.lockstep.tlc.internal.settings.ExternalSearch;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class Rounds implements AutoCloseable {
   private final SearchState state;
   private final Exchange exchange;
   private final RoundPlanner planner;
+  private final ExecutorModel.Reference model;
   private final UUID id = UUID.randomUUID();
 
   /** The latest snapshot, if there is one, and the output of each round since then. */
@@ -55,7 +57,6 @@ final class Rounds implements AutoCloseable {
   /** The directories of the rounds since the latest snapshot. */
   private final List<Path> unsaved = new ArrayList<>();
 
-  private ExecutorModel.Reference model;
   private long lastCheckpointNanos = System.nanoTime();
   private int directories;
 
@@ -74,44 +75,38 @@ final class Rounds implements AutoCloseable {
   }
 
   /** Expands the frontier, and perhaps further levels, and advances the state. */
-  Report expand(BooleanSupplier stop) throws IOException, InterruptedException {
+  Report expand(BooleanSupplier stop) throws IOException, SpecException, InterruptedException {
     Frontier frontier = state.frontier;
     boolean isNarrow = state.level == 0 || planner.chooseNarrow(frontier.size(), state.distinct());
     int tasks = isNarrow ? 1 : planner.producers(frontier.size(), exchange.partitions());
-    while (true) {
-      Expansion.Round round = newRound(/* generates= */ true);
-      Output output = isNarrow ? narrow(round) : wide(round, tasks);
-      Report report = merge(Stream.of(output.candidates(), output.winners()).distinct(), stop);
-      if (accept(report, round, tasks)) {
-        Report.require(report.openClaims == 0, "fingerprints were lost in the exchange");
-        Report.require(report.visited == state.distinct(), "visited fingerprints were lost");
-        Report.require(
-            report.stateFinding != null || report.checked == frontier.size() + report.innerStates,
-            "not every state was checked exactly once");
-        if (report.stateFinding != null && report.innerLevels == 0) {
-          // The steps from a level with a violation depend on how the level was divided.
-          report.generated = 0;
-        }
-        outputs.add(output);
-        state.advance(report);
-        if (state.distinct() > MAX_STATES) {
-          throw new IOException("the model has more than %,d states".formatted(MAX_STATES));
-        }
-        return report;
-      }
+    Expansion.Round round = newRound(/* generates= */ true);
+    Output output = isNarrow ? narrow(round) : wide(round, tasks);
+    Report report = merge(Stream.of(output.candidates(), output.winners()).distinct(), stop);
+    accept(report, round, tasks);
+    Report.require(report.openClaims == 0, "fingerprints were lost in the exchange");
+    Report.require(report.visited == state.distinct(), "visited fingerprints were lost");
+    Report.require(
+        report.stateFinding != null || report.checked == frontier.size() + report.innerStates,
+        "not every state was checked exactly once");
+    if (report.stateFinding != null && report.innerLevels == 0) {
+      // The steps from a level with a violation depend on how the level was divided.
+      report.generated = 0;
     }
+    outputs.add(output);
+    state.advance(report);
+    if (state.distinct() > MAX_STATES) {
+      throw new IOException("the model has more than %,d states".formatted(MAX_STATES));
+    }
+    return report;
   }
 
   /** Checks the invariants of the frontier, without expanding it. */
-  Report checkFrontier() throws IOException, InterruptedException {
+  Report checkFrontier() throws IOException, SpecException, InterruptedException {
     int tasks = planner.producers(state.frontier.size(), exchange.partitions());
-    while (true) {
-      Expansion.Round round = newRound(/* generates= */ false);
-      Report report = merge(Stream.of(produce(round, tasks)), () -> false);
-      if (accept(report, round, tasks)) {
-        return report;
-      }
-    }
+    Expansion.Round round = newRound(/* generates= */ false);
+    Report report = merge(Stream.of(produce(round, tasks)), () -> false);
+    accept(report, round, tasks);
+    return report;
   }
 
   private Expansion.Round newRound(boolean generates) throws IOException {
@@ -124,12 +119,13 @@ final class Rounds implements AutoCloseable {
     return Files.createDirectory(check.directory().resolve(id + "-" + directories++));
   }
 
-  /** Records a round and returns true, unless it has to be repeated with further strings. */
-  private boolean accept(Report report, Expansion.Round round, int tasks) {
-    if (!report.newStrings.isEmpty()) {
-      report.newStrings.forEach(check.model()::string);
-      model = new ExecutorModel.Reference(id, context.broadcast(check.export()));
-      return false;
+  /** Records a round, unless its result may depend on which executor ran which task. */
+  private void accept(Report report, Expansion.Round round, int tasks) throws SpecException {
+    if (report.createdString != null) {
+      String message =
+          "the spec creates the string \"%.60s\" during the search. Executors would order such strings differently, which can change what CHOOSE picks: define a constant set of all of them, or check it on one machine"
+              .formatted(report.createdString);
+      throw new SpecException(check.export().module(), 0, 0, message, null);
     }
     Path directory = Path.of(round.directory());
     unsaved.add(directory);
@@ -140,7 +136,6 @@ final class Rounds implements AutoCloseable {
         tasks);
     state.sample.addAll(report.sample);
     planner.record(report);
-    return true;
   }
 
   private Output narrow(Expansion.Round round) {

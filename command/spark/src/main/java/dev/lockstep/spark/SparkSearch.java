@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * lost. Each round adds its fingerprints as another sorted sequence. A {@link Snapshot} merges the
  * sequences from time to time, and cuts the lineage.
  *
- * <p>Fingerprints depend on the numbers that TLC gives to strings. If a task creates a string, the
- * driver numbers it for all executors, and repeats the round.
+ * <p>TLC orders strings by their first appearance in a process. Fingerprints and {@code CHOOSE}
+ * depend on that order, so a search in which a task creates a string is refused.
  */
 final class SparkSearch implements ExternalSearch {
 
@@ -114,7 +114,7 @@ final class SparkSearch implements ExternalSearch {
 
   /** Returns the finding at which a local search with one worker ends, if there is one. */
   private @Nullable Finding explore(Rounds rounds, SearchState state)
-      throws IOException, InterruptedException {
+      throws IOException, SpecException, InterruptedException {
     while (true) {
       Report report;
       try {

@@ -42,6 +42,7 @@ import java.util.stream.Stream;
 import org.apache.spark.MapOutputTrackerMaster;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
+import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext$;
 import org.apache.spark.scheduler.SparkListener;
 import org.apache.spark.scheduler.SparkListenerJobStart;
@@ -175,33 +176,48 @@ class SparkCheckTest {
   }
 
   @Test
-  void strings_that_the_executors_create_have_the_same_fingerprints_everywhere() throws Exception {
+  void strings_that_arise_during_the_search_are_refused_until_a_constant_orders_them()
+      throws Exception {
+    // A local search creates "p2" in the invariant, before the step from n = 1 creates "p1".
+    // Tasks check invariants a level later, so they would create and choose "p1" first.
     String text =
         """
-        VARIABLES s, n
-        Init == s = "" /\\ n = 0
-        Next == n < 3 /\\ n' = n + 1 /\\ \\E c \\in {"p", "q"} : s' \\in {s \\o c, c \\o s}
+        VARIABLES n, s
+        Name(i) == "p" \\o ToString(i)
+        Init == n \\in {0, 1} /\\ s = ""
+        Next == \\/ n = 0 /\\ n' = 2 /\\ s' = s
+                \\/ n = 1 /\\ n' = 3 /\\ s' = Name(n)
+                \\/ n = 3 /\\ n' = 4 /\\ s' = CHOOSE t \\in {s, Name(n - 1)} : TRUE
+        Safe == (n = 2 => Name(n) # s) /\\ (n = 4 => s = Name(n - 3))
         """;
+    String config = NO_DEADLOCK + "INVARIANT Safe";
+    CheckSubject subject = spec(text, config);
 
-    assertThat(checkBothWays(spec(text, NO_DEADLOCK)).found().result().distinct()).isEqualTo(15);
+    assertThat(ModelChecks.run(subject, request().build()).verdict()).isEqualTo(Verdict.VIOLATED);
+    assertThatThrownBy(() -> SPARK.run(subject, request().build()))
+        .isInstanceOf(SpecException.class)
+        .hasMessageContaining("the spec creates the string \"p1\" during the search");
+
+    String names = "Names == {Name(i) : i \\in 1..2}";
+    assertThat(checkBothWays(spec(text + names, config)).verdict()).isEqualTo(Verdict.HOLDS);
   }
 
   @Test
-  void a_repeated_round_keeps_its_warnings() throws Exception {
-    // The evaluator reports each place only three times, and the new string repeats the round.
+  void a_repeated_task_keeps_its_warnings() throws Exception {
+    // The evaluator reports each place only three times, which the lost task has used up.
     // The other states keep these three out of TLC's sample, which would give the warning too.
     String text =
         """
         VARIABLES n, s
         Init == n \\in 1..5000 /\\ s = "a"
-        Next == s = "a" /\\ s' = s \\o "b" /\\ n' = [<<n>> EXCEPT ![IF n < 4 THEN 2 ELSE 1] = n][1]
+        Next == s = "a" /\\ s' = "b" /\\ n' = [<<n>> EXCEPT ![IF n < 4 THEN 2 ELSE 1] = n][1]
         """;
-    CONF.remove(SparkBackend.NARROW_MILLIS);
+    OutputLoser loser = new OutputLoser(1);
 
-    CheckResult result = SPARK.run(spec(text, NO_DEADLOCK), request().strict(true).build());
+    CheckResult result = checkWith(loser, spec(text, NO_DEADLOCK));
 
+    assertThat(loser.repeated).hasPositiveValue();
     assertThat(result.found().result().warnings()).singleElement().asString().contains("EXCEPT");
-    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
   @Test
@@ -303,10 +319,8 @@ class SparkCheckTest {
   void killed_tasks_and_lost_outputs_change_no_count() throws Exception {
     SparkContext context = SPARK.context().sc();
     AtomicInteger killed = new AtomicInteger();
-    Set<Object> damaged = new HashSet<>();
-    AtomicInteger repeated = new AtomicInteger();
-    SparkListener saboteur =
-        new SparkListener() {
+    OutputLoser saboteur =
+        new OutputLoser(5) {
           @Override
           public void onTaskStart(SparkListenerTaskStart start) {
             long task = start.taskInfo().taskId();
@@ -314,27 +328,38 @@ class SparkCheckTest {
               killed.incrementAndGet();
             }
           }
-
-          @Override
-          public void onStageCompleted(SparkListenerStageCompleted stage) {
-            scala.Option<Object> shuffle = stage.stageInfo().shuffleDepId();
-            if (shuffle.isEmpty() || (Integer) shuffle.get() % 5 != 0) {
-              return;
-            }
-            if (damaged.add(shuffle.get())) {
-              ((MapOutputTrackerMaster) context.env().mapOutputTracker())
-                  .unregisterMapOutput(
-                      (Integer) shuffle.get(), 0, context.env().blockManager().shuffleServerId());
-            } else {
-              repeated.incrementAndGet();
-            }
-          }
         };
 
     checkWith(saboteur, spec(GRID, NO_DEADLOCK + "VIEW Position"));
 
     assertThat(killed).hasPositiveValue();
-    assertThat(repeated).hasPositiveValue();
+    assertThat(saboteur.repeated).hasPositiveValue();
+  }
+
+  /** Makes Spark forget the output of the first task, once in every {@code period} shuffles. */
+  private static class OutputLoser extends SparkListener {
+    final AtomicInteger repeated = new AtomicInteger();
+    private final Set<Object> damaged = new HashSet<>();
+    private final int period;
+
+    OutputLoser(int period) {
+      this.period = period;
+    }
+
+    @Override
+    public void onStageCompleted(SparkListenerStageCompleted stage) {
+      scala.Option<Object> shuffle = stage.stageInfo().shuffleDepId();
+      if (shuffle.isEmpty() || (Integer) shuffle.get() % period != 0) {
+        return;
+      }
+      if (damaged.add(shuffle.get())) {
+        SparkEnv env = SparkEnv.get();
+        ((MapOutputTrackerMaster) env.mapOutputTracker())
+            .unregisterMapOutput((Integer) shuffle.get(), 0, env.blockManager().shuffleServerId());
+      } else {
+        repeated.incrementAndGet();
+      }
+    }
   }
 
   @Test

@@ -29,7 +29,7 @@ public interface ExternalSearch {
     /** Returns the model as this process has loaded it. */
     PortableModel.Loaded model();
 
-    /** Returns the model with all strings that this process has numbered so far. */
+    /** Returns the model for the other processes. */
     PortableModel export();
 
     /** Returns an existing directory for the files of the search. The check deletes it. */
@@ -65,7 +65,7 @@ public interface ExternalSearch {
    * Runs the search.
    *
    * @throws IOException if a process or a disk has failed. The message is meant for the user
-   * @throws SpecException if the other processes cannot load the model
+   * @throws SpecException if other processes cannot check the model
    * @throws InterruptedException if the thread was interrupted, or the search was stopped
    */
   Result run() throws IOException, SpecException, InterruptedException;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,16 +43,8 @@ public record PortableModel(
 
     Value modelValue(String name);
 
-    /** Returns the strings that this copy has numbered after the first {@code count}. */
-    List<String> stringsAfter(int count);
-
-    /** Numbers the strings that are new, and returns whether all strings begin with this list. */
-    boolean internInOrder(List<String> strings);
-  }
-
-  /** Returns this model with a longer list of strings. */
-  public PortableModel withStrings(List<String> longer) {
-    return new PortableModel(module, config, modules, path, requiredPath, flags, digests, longer);
+    /** Returns the string that this copy has numbered after the first {@code count}, if any. */
+    Optional<String> stringAfter(int count);
   }
 
   /** Writes the modules into a directory, and returns the source from which to load the model. */

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import tlc2.value.RandomEnumerableValues;
 import tlc2.value.impl.ModelValue;
@@ -147,14 +148,9 @@ public final class ExportedModel implements PortableModel.Loaded {
   }
 
   @Override
-  public List<String> stringsAfter(int count) {
+  public Optional<String> stringAfter(int count) {
     return StringTable.size() == count
-        ? List.of()
-        : StringTable.all().stream().skip(count).toList();
-  }
-
-  @Override
-  public boolean internInOrder(List<String> strings) {
-    return StringTable.internInOrder(strings);
+        ? Optional.empty()
+        : Optional.of(StringTable.all().get(count));
   }
 }

@@ -5,7 +5,6 @@ import dev.lockstep.evaluator.internal.search.SearchProgress;
 import dev.lockstep.evaluator.internal.term.Purity;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.checking.UnsupportedFeatures;
 import dev.lockstep.tlc.engine.internal.compiler.ValueConverter;
 import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.UnusableFolderException;
@@ -113,7 +112,7 @@ final class ExternalRun {
 
     @Override
     public PortableModel export() {
-      return exported.withStrings(StringTable.all());
+      return exported;
     }
 
     @Override
