@@ -149,7 +149,7 @@ class TransactTest extends OnEachDatabase {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"COMMIT", " rollback;"})
+  @ValueSource(strings = {"COMMIT", " rollback;", "END", "SELECT 1; /* why */ COMMIT; SELECT 2"})
   void an_action_cannot_end_its_transaction_in_sql(String sql) {
     fixture.execute("CREATE TABLE seen (id INT)");
     Handle<String> handle =
@@ -163,6 +163,87 @@ class TransactTest extends OnEachDatabase {
 
     step.assertFailsOnce(handle, "Do not send COMMIT or ROLLBACK");
     assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("0");
+  }
+
+  @Test
+  void a_literal_or_a_comment_does_not_end_the_transaction() throws InterruptedException {
+    fixture.execute("CREATE TABLE seen (text VARCHAR)");
+    InTransaction<String> action =
+        connection -> {
+          execute(connection, "INSERT INTO seen VALUES ('it''s; commit; ') -- ; rollback");
+          return "booked";
+        };
+
+    assertThat(step.start(fixture, action).get(TIMEOUT)).isEqualTo("booked");
+    assertThat(fixture.text("SELECT text FROM seen")).isEqualTo("it's; commit; ");
+  }
+
+  @Test
+  void a_rollback_on_the_connection_of_the_driver_fails_the_step() {
+    fixture.execute("CREATE TABLE seen (id INT)");
+    InTransaction<String> action =
+        connection -> {
+          execute(connection, "INSERT INTO seen VALUES (1)");
+          execute(connection.getMetaData().getConnection(), "ROLLBACK");
+          execute(connection, "INSERT INTO seen VALUES (2)");
+          return "booked";
+        };
+
+    step.assertFailsOnce(step.start(fixture, action), "transaction ended during the action");
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("0");
+  }
+
+  @Test
+  void a_commit_on_the_connection_of_the_driver_fails_the_step() {
+    fixture.execute("CREATE TABLE seen (id INT)");
+    InTransaction<String> action =
+        connection -> {
+          execute(connection, "INSERT INTO seen VALUES (1)");
+          execute(connection.getMetaData().getConnection(), "COMMIT");
+          return "booked";
+        };
+
+    step.assertFailsOnce(step.start(fixture, action), "transaction ended during the action");
+    // Only PostgreSQL can be made to refuse the commit.
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen"))
+        .isEqualTo(database == Database.POSTGRESQL ? "0" : "1");
+  }
+
+  @Test
+  void an_action_may_begin_with_a_data_definition() throws InterruptedException {
+    InTransaction<String> action =
+        connection -> {
+          execute(connection, "CREATE TABLE IF NOT EXISTS seen (id INT)");
+          execute(connection, "INSERT INTO seen VALUES (1)");
+          if (step.attempts.get() == 1) {
+            throw new SQLException("a conflict", "40001");
+          }
+          return "booked";
+        };
+
+    assertThat(step.start(fixture, action).get(TIMEOUT)).isEqualTo("booked");
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("1");
+  }
+
+  @Test
+  void a_data_definition_after_a_change_is_refused_only_where_it_would_commit()
+      throws InterruptedException {
+    fixture.execute("CREATE TABLE seen (id INT)");
+    Handle<String> handle =
+        step.start(
+            fixture,
+            connection -> {
+              execute(connection, "INSERT INTO seen VALUES (1)", "CREATE TABLE more (id INT)");
+              return "booked";
+            });
+
+    if (database == Database.H2) {
+      step.assertFailsOnce(handle, "Move that statement to the start of the action");
+    } else {
+      assertThat(handle.get(TIMEOUT)).isEqualTo("booked");
+    }
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen"))
+        .isEqualTo(database == Database.H2 ? "0" : "1");
   }
 
   @Test

@@ -30,10 +30,13 @@ class UnwrappedConnectionTest extends OnEachDatabase {
   }
 
   @Test
-  void a_rollback_through_the_metadata_fails_the_step() {
+  void a_rollback_through_a_result_set_fails_the_step() {
     InTransaction<String> action =
         connection -> {
-          connection.getMetaData().getConnection().rollback();
+          try (var select = connection.prepareStatement("SELECT 1");
+              var rows = select.executeQuery()) {
+            rows.getStatement().getConnection().rollback();
+          }
           return "done";
         };
     step.assertFailsOnce(step.start(fixture, action), "transaction ended during the action");

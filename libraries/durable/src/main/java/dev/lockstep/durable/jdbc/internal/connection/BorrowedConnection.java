@@ -79,6 +79,7 @@ public final class BorrowedConnection implements AutoCloseable {
   private final int limitMillis;
   private final Lender lender;
   private final @Nullable SqliteSession sqlite;
+  private final TransactionMark mark;
 
   /** Prevents an abort after the pool may have given the connection to another user. */
   private final ReentrantLock abortLock = new ReentrantLock();
@@ -132,6 +133,7 @@ public final class BorrowedConnection implements AutoCloseable {
     this.limitMillis = limitMillis;
     this.lender = lender;
     this.sqlite = sqlite;
+    this.mark = new TransactionMark(connection, setup.dialect());
   }
 
   /**
@@ -333,26 +335,38 @@ public final class BorrowedConnection implements AutoCloseable {
 
   /**
    * Runs the action of a step, whose statements are subject only to the connection's own timeout.
+   * The action fails if it has ended its transaction.
    */
   public <T> T runAction(Callable<T> action) throws Exception {
+    String settings = "";
     if (setup.limitsWrites()) {
       // The action may be slow to send a statement or to read a response. Only keepalive probes
       // distinguish that from a dead link. The server gives up after one idle period and three
       // probes.
       int seconds = Math.clamp(limitMillis / 4000, 1, MAX_KEEPALIVE_SECONDS);
-      SqlDialect.execute(
-          connection,
+      settings =
           "SET LOCAL tcp_user_timeout TO DEFAULT; SET LOCAL tcp_keepalives_count = 3;"
               + (" SET LOCAL tcp_keepalives_idle = " + seconds + ";")
-              + (" SET LOCAL tcp_keepalives_interval = " + seconds));
+              + (" SET LOCAL tcp_keepalives_interval = " + seconds + "; ");
     }
+    mark.set(settings);
+    try {
+      T result = callWithoutTimeout(action);
+      // An interrupt was meant for the action. On a virtual thread, it would close the socket.
+      boolean unused = Thread.interrupted();
+      mark.remove();
+      return result;
+    } catch (Exception e) {
+      throw wasRolledBack ? SqlDialect.idleTimeoutException(e) : TransactionMark.explain(e);
+    }
+  }
+
+  private <T> T callWithoutTimeout(Callable<T> action) throws Exception {
     setTimeout(timeoutMillis);
     markStatementStart(0);
     phase = Phase.ACTING;
     try {
-      return sqlite == null ? action.call() : callInSameTransaction(action);
-    } catch (Exception e) {
-      throw wasRolledBack ? SqlDialect.idleTimeoutException(e) : e;
+      return action.call();
     } finally {
       markStatementStart(0);
       enter(Phase.LIMITED);
@@ -365,16 +379,8 @@ public final class BorrowedConnection implements AutoCloseable {
     }
   }
 
-  /** Fails an action that has replaced its transaction with another one. */
-  private <T> T callInSameTransaction(Callable<T> action) throws Exception {
-    SqlDialect.execute(connection, "SAVEPOINT lockstep_action");
-    T result = action.call();
-    try {
-      SqlDialect.execute(connection, "RELEASE lockstep_action");
-    } catch (SQLException e) {
-      throw RollbackWatch.endedException(e);
-    }
-    return result;
+  TransactionMark mark() {
+    return mark;
   }
 
   private void setTimeout(int millis) throws SQLException {

@@ -7,25 +7,19 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that SQLite or H2 has rolled back the transaction of a step, even if the step's action
- * catches the error. Unlike PostgreSQL, these databases accept further statements afterwards. Those
- * statements then run in a transaction that is never committed. It refuses the statements COMMIT
- * and ROLLBACK. On PostgreSQL, it also notices them in a script or on the driver's connection. This
- * class is thread-safe.
+ * Watches the statements of a step's action. It refuses those that would end the transaction. It
+ * also notices at once that SQLite or H2 has rolled back, even if the action catches the error,
+ * because these databases accept further statements afterwards. Those statements then run in a
+ * transaction that is never committed. What it cannot see is left to the {@link TransactionMark}.
+ * This class is thread-safe.
  */
 public final class RollbackWatch {
-
-  private static final Pattern ENDING_STATEMENT =
-      Pattern.compile("(?i)\\s*+(COMMIT|ROLLBACK)(\\s++(WORK|TRANSACTION))?[\\s;]*+");
-
-  /** These words may also be harmless, so they only cause a check after the action. */
-  private static final Pattern ENDING_WORD = Pattern.compile("(?i)\\b(COMMIT|ROLLBACK|ABORT)\\b");
 
   private final BorrowedConnection borrowed;
   private final Connection connection;
@@ -37,8 +31,11 @@ public final class RollbackWatch {
   /** The latest passing failure. Within an inbox's effect, its rollback shows only later. */
   private volatile @Nullable SQLException passing;
 
-  /** The id of PostgreSQL's transaction, once the action may be able to end it. */
-  private volatile @Nullable String transactionId;
+  /** Whether the action has prepared or run a statement that may change rows on H2. */
+  private volatile boolean mayHaveChanges;
+
+  /** Whether the action has prepared or run a data definition for which H2 commits. */
+  private volatile boolean hasDefinitions;
 
   public RollbackWatch(BorrowedConnection borrowed) {
     this.borrowed = borrowed;
@@ -52,15 +49,8 @@ public final class RollbackWatch {
     try {
       result = action.call();
     } catch (Exception e) {
-      if (transactionId != null && wasCommitted()) {
-        // A repeat would duplicate the effects, so even a passing failure is final.
-        throw endedException(null);
-      }
       SQLException noticed = rollback;
       throw noticed != null && SqlDialect.isPassing(noticed) ? noticed : e;
-    }
-    if (transactionId != null && !hasStatus("in progress")) {
-      throw endedException(null);
     }
     check(null);
     SQLException noticed = rollback;
@@ -68,20 +58,6 @@ public final class RollbackWatch {
       throw noticed;
     }
     return result;
-  }
-
-  private boolean wasCommitted() {
-    try {
-      SqlDialect.execute(connection, "ROLLBACK");
-      return hasStatus("committed");
-    } catch (SQLException connectionIsLost) {
-      return false;
-    }
-  }
-
-  private boolean hasStatus(String status) throws SQLException {
-    return status.equals(
-        SqlDialect.queryString(connection, "SELECT txid_status(" + transactionId + ")"));
   }
 
   /**
@@ -101,26 +77,15 @@ public final class RollbackWatch {
       // The error may have come from a result set, or from a call of the library.
       check(null);
     }
-    if (ENDING_STATEMENT.matcher(sql).matches()) {
-      SQLException refusal = endedException(null);
-      if (rollback == null) {
-        rollback = refusal;
-      }
-      throw refusal;
+    refuseIfEnding(sql);
+    if (name.equals("unwrap")) {
+      mayHaveChanges = true;
     }
-    if (dialect == SqlDialect.POSTGRESQL
-        && transactionId == null
-        && (name.equals("unwrap")
-            || name.equals("getMetaData")
-            || ENDING_WORD.matcher(sql).find())) {
-      try {
-        transactionId = SqlDialect.queryString(connection, "SELECT txid_current()");
-      } catch (SQLException e) {
-        // An aborted transaction can still be rolled back to a savepoint.
-        if (!"25P02".equals(e.getSQLState())) {
-          throw e;
-        }
-      }
+    boolean mayCommit = hasDefinitions && !mayHaveChanges && name.startsWith("execute");
+    String revision = null;
+    if (mayCommit) {
+      borrowed.mark().remove();
+      revision = lockExecution();
     }
     Object result;
     borrowed.beginUse();
@@ -133,6 +98,9 @@ public final class RollbackWatch {
       throw e.getCause();
     } finally {
       borrowed.endUse();
+      if (mayCommit) {
+        continueAfterCommit(revision);
+      }
     }
     // SQLite runs a query while its rows are read.
     if (dialect == SqlDialect.SQLITE
@@ -143,6 +111,58 @@ public final class RollbackWatch {
     return result != null && Statement.class.isAssignableFrom(method.getReturnType())
         ? watched(method.getReturnType(), result, given)
         : result;
+  }
+
+  private void refuseIfEnding(String sql) throws SQLException {
+    if (SqlScript.endsTransaction(sql, dialect)) {
+      throw fail(TransactionMark.endedException(null));
+    }
+    if (!dialect.isH2()) {
+      return;
+    }
+    for (String statement : SqlScript.statements(sql)) {
+      if (!SqlScript.commitsOnH2(statement)) {
+        if (SqlScript.mayChangeRows(statement)) {
+          mayHaveChanges = true;
+        }
+      } else if (mayHaveChanges) {
+        throw fail(
+            new SQLException(
+                "H2 commits before a statement such as CREATE TABLE, so the action's earlier"
+                    + " changes could be repeated. Move that statement to the start of the action",
+                "2D000"));
+      } else {
+        hasDefinitions = true;
+      }
+    }
+  }
+
+  /** Ends this attempt of the step, even if the action catches the exception. */
+  private SQLException fail(SQLException failure) {
+    if (rollback == null) {
+      rollback = failure;
+    }
+    return failure;
+  }
+
+  /** Locks the execution again after H2 has committed a transaction that had no changes. */
+  private void continueAfterCommit(@Nullable String revision) throws SQLException {
+    try {
+      if (!Objects.equals(revision, lockExecution())) {
+        throw new SQLException("the execution was changed during a data definition", "40001");
+      }
+      borrowed.mark().set("");
+    } catch (SQLException e) {
+      throw fail(e);
+    }
+  }
+
+  /** Locks the row of the step's execution, and returns its revision. */
+  private @Nullable String lockExecution() throws SQLException {
+    return SqlDialect.queryString(
+        connection,
+        "SELECT revisions FROM durable_execution WHERE id = ? FOR UPDATE",
+        Objects.requireNonNull(borrowed.execution()));
   }
 
   @SuppressWarnings("ReferenceEquality") // A statement is equal only to itself.
@@ -171,9 +191,9 @@ public final class RollbackWatch {
       }
       // Without a new transaction, SQLite would commit each further statement.
       if (new SqliteSession(connection).beginIfNone() && rollback == null) {
-        rollback = passing != null ? passing : endedException(failure);
+        rollback = passing != null ? passing : TransactionMark.endedException(failure);
       }
-    } else if (dialect != SqlDialect.POSTGRESQL) {
+    } else if (dialect.isH2()) {
       // A batch continues after a failure, and reports all its failures in a chain.
       for (SQLException each = failure; each != null; each = each.getNextException()) {
         if (SqlDialect.isConflict(each)) {
@@ -181,13 +201,5 @@ public final class RollbackWatch {
         }
       }
     }
-  }
-
-  static SQLException endedException(@Nullable SQLException cause) {
-    return new SQLException(
-        "the step's transaction ended during the action. Do not send COMMIT or ROLLBACK, and do"
-            + " not catch errors after which SQLite rolls back",
-        "2D000",
-        cause);
   }
 }

@@ -135,6 +135,10 @@ public enum SqlDialect {
     return e.getSQLState() == null ? SqliteSession.stateOf(e) : e.getSQLState();
   }
 
+  boolean isH2() {
+    return this == H2 || this == OLD_H2;
+  }
+
   /** Returns whether a connection with auto-commit off has uncommitted changes. */
   boolean hasChanges(Connection connection) throws SQLException {
     return switch (this) {
