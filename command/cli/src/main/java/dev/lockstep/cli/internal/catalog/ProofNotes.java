@@ -51,7 +51,8 @@ final class ProofNotes {
    */
   static String withTable(String page, Catalog catalog) {
     StringBuilder table =
-        new StringBuilder("\n\n| protocol | with a proof | only model checked |\n|---|---|---|\n");
+        new StringBuilder(
+            "\n\n| protocol | properties with a proof | only model checked |\n|---|---|---|\n");
     for (Protocol protocol : catalog.protocols()) {
       PinnedProof.of(catalog, protocol)
           .ifPresent(proof -> table.append(row(protocol, proof)).append('\n'));
@@ -59,14 +60,18 @@ final class ProofNotes {
     return TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table + "\n"));
   }
 
+  /** Returns a row with the numbers of properties. The linked page has their names and premises. */
   private static String row(Protocol protocol, PinnedProof proof) {
+    ProofSummary summary = proof.summary();
     return "| [%s](../../specs/%s/%s/RESULTS.md#proof) | %s | %s |"
         .formatted(
             protocol.name(),
             protocol.chapter(),
             protocol.name(),
-            proof.otherModule(protocol).map(module -> "of the module " + module + ": ").orElse("")
-                + proof.summary().theoremsText("`").replace("|", "\\|"),
-            proof.summary().onlyModelCheckedText("`"));
+            summary.theorems().stream()
+                .flatMap(theorem -> theorem.properties().stream())
+                .distinct()
+                .count(),
+            summary.onlyModelChecked().size());
   }
 }
