@@ -124,6 +124,9 @@ class LockDriver {
     void run(String name, Runnable call) {
       start(name, call);
       settle();
+      if (waiting().contains(name)) {
+        throw new IllegalStateException(name + " waits");
+      }
       Object failure = failed().contains(name) ? result(name) : null;
       forget(name);
       if (failure != null) {

@@ -420,6 +420,24 @@ class NewDriverTest {
     }
   }
 
+  @Test
+  @Tag("long")
+  void a_java_call_that_must_not_block_fails_its_step_if_it_does() throws IOException {
+    String text =
+        Files.readString(Path.of("../..", "examples", "waiting", "LockDriver.java"))
+            .replace("calls.start(u, lock::lock)", "calls.run(u, lock::lock)");
+    Path file = Files.writeString(folder.resolve("LockDriver.java"), text);
+    Language java =
+        languages().filter(each -> each.name() == DriverLanguage.JAVA).findFirst().orElseThrow();
+    try (RunningDriver driver = RunningDriver.of(java, file)) {
+      driver.request("{\"request\":\"hello\",\"constants\":{}}");
+      driver.request("{\"request\":\"init\",\"state\":{}}");
+      driver.request(step("Lock", "[\"a\"]"));
+      assertThat(driver.request(step("Lock", "[\"b\"]")))
+          .hasEntrySatisfying("error", error -> assertThat(error).contains("b waits"));
+    }
+  }
+
   /**
    * Writes a copy of the Python driver that uses a {@code threading} lock instead of an {@code
    * asyncio} lock.
