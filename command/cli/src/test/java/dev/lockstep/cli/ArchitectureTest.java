@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * prover -> spec-engine -> evaluator}. Two libraries are independent of the tools: {@code
  * recorder}, which users copy into their own code, and {@code durable -> {impl, recorder}}.
  *
- * <p>The test is in {@code cli} because only this module has all others on its test class path.
+ * <p>The test is in {@code cli} because that module has all others but Spark on its test class
+ * path.
  */
 class ArchitectureTest {
 

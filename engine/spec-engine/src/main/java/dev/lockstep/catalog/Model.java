@@ -113,7 +113,7 @@ public record Model(
   public enum Time {
     /** The model takes seconds, and is checked on every change. */
     CI,
-    /** The model takes minutes, and is checked once a night. */
+    /** The model takes minutes, and is checked only by the long build. */
     NIGHTLY
   }
 }
