@@ -175,21 +175,22 @@
     <lockstep.runs>1</lockstep.runs>
     <seed>1</seed>
 
+    <!-- The folder with the options of all JVMs, and their reasons. -->
+    <jvm.options>${lockstep.root}/.mvn/jvm-options</jvm.options>
     <!--
-      Options of the test JVMs. TLC stores fingerprints off the heap with sun.misc.Unsafe. JDK 24 and newer warn about that
-      unless an option allows it, and JDK 21 must ignore that option. The JIT compiler compiles each copy of TLC's classes
-      separately, so its optimizing tier costs most tests more time than it saves. Without that tier, the default code cache is
-      only 48 MB. SQLite's driver loads a native library.
+      The options of a forked javac, whose file cannot have comments. A run of javac is so short that it needs no optimising JIT
+      compiler, and most of its methods are not worth compiling at all. Its default heap is 8 MB.
     -->
-    <argLine>-Xms768m -Xmx3g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UseSerialGC ${tests.jit} -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
-    <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
+    <javac.jvm>-J-XX:VMOptionsFile=${jvm.options}/javac.options</javac.jvm>
+    <argLine>"@${jvm.options}/tests.options" ${tests.jit}</argLine>
+    <tests.jit>"@${jvm.options}/first-tier.args"</tests.jit>
     <!-- The profile coverage sets this to the option that starts the JaCoCo agent. -->
     <tests.agent/>
     <!--
       Options for test JVMs that run for minutes: the optimizing compiler is on, with the limits that the launcher uses
       (docs/dev/decisions/0009-launcher.md).
     -->
-    <jit.restrained>"@${lockstep.root}/.mvn/jvm-options/many-specs.args"</jit.restrained>
+    <jit.restrained>"@${jvm.options}/many-specs.args"</jit.restrained>
 
     <!--
       Error Prone and NullAway take twice as long as the compiler, so only the profiles ci and long turn them on. In other
@@ -733,19 +734,8 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <!-- A run of javac is so short that the optimizing JIT compiler costs more time than it saves. -->
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <!-- Most methods of javac run too rarely to be worth compiling. -->
-            <arg>-J-XX:Tier3InvocationThreshold=1000</arg>
-            <arg>-J-XX:Tier3MinInvocationThreshold=500</arg>
-            <arg>-J-XX:Tier3CompileThreshold=5000</arg>
-            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-            <arg>-J-XX:+UseTransparentHugePages</arg>
-            <arg>-J-Xlog:pagesize=off</arg>
-            <!-- By default, javac starts with a heap of 8 MB and collects garbage constantly. -->
-            <arg>-J-Xms512m</arg>
-            <arg>-J-XX:MetaspaceSize=256m</arg>
+            <arg>${javac.jvm}</arg>
+            <!-- Error Prone uses the internals of javac. -->
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -910,8 +900,8 @@ Run `mvn -q -N verify -Dformat`.</fail>
               <skip>${format.java.skip}</skip>
               <executable>${java.command}</executable>
               <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseParallelGC</argument>
+                <argument>@${project.basedir}/.mvn/jvm-options/first-tier.args</argument>
+                <argument>@${project.basedir}/.mvn/jvm-options/collector.args</argument>
                 <argument>-jar</argument>
                 <argument>${project.build.directory}/google-java-format.jar</argument>
                 <argument>${format.java.mode}</argument>
@@ -1015,10 +1005,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
             <configuration>
               <showWarnings>false</showWarnings>
               <compilerArgs combine.self="override">
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-Xms512m</arg>
-                <arg>-J-XX:MetaspaceSize=256m</arg>
+                <arg>${javac.jvm}</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
@@ -1028,10 +1015,7 @@ Run `mvn -q -N verify -Dformat`.</fail>
                 <configuration>
                   <compilerArgs combine.self="override">
                     <arg>-XDstringConcat=inline</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
-                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-Xms512m</arg>
-                    <arg>-J-XX:MetaspaceSize=256m</arg>
+                    <arg>${javac.jvm}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -2,7 +2,8 @@
 # Defines build_if_stale, with which the launcher of a clone builds the command before it runs it. An installed launcher
 # never builds, so the archive does not contain this file.
 #
-# The launcher sources this file. It provides the variables root, java_home, min_java_major and jar_dir, and the function say.
+# The launcher sources this file. It provides the function say, and the variables root, java_home, min_java_major, jar_dir
+# and options_dir.
 # shellcheck disable=SC2154
 
 build_dir=${jar_dir%/*}
@@ -98,7 +99,7 @@ recompile() {
 jdk_tool() {
   tool=$1
   shift
-  "$java_home/bin/$tool" -J-XX:TieredStopAtLevel=1 "$@"
+  "$java_home/bin/$tool" "-J-XX:VMOptionsFile=$options_dir/javac.options" "$@"
 }
 
 run_maven() {

@@ -70,7 +70,7 @@
       <id>long</id>
       <properties>
         <tests.jvms>2</tests.jvms>
-        <tests.jit>-XX:+TieredCompilation</tests.jit>
+        <tests.jit/>
       </properties>
     </profile>
   </profiles>

@@ -48,8 +48,8 @@
             <configuration>
               <executable>${java.command}</executable>
               <arguments>
-                <argument>-XX:+UseSerialGC</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>@${jvm.options}/first-tier.args</argument>
+                <argument>@${jvm.options}/collector.args</argument>
                 <argument>-cp</argument>
                 <!-- The manifest of this jar lists the other jars. -->
                 <argument>${command.jar}</argument>
@@ -70,8 +70,8 @@
             <configuration>
               <executable>${java.command}</executable>
               <arguments>
-                <argument>-XX:+UseSerialGC</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>@${jvm.options}/first-tier.args</argument>
+                <argument>@${jvm.options}/collector.args</argument>
                 <argument>-cp</argument>
                 <argument>${command.jar}</argument>
                 <argument>dev.lockstep.cli.internal.jar.build.ToolsJar</argument>
@@ -151,6 +151,17 @@
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <!-- The tests read only the zip file. Compressing the jars again for both formats would take half a minute. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <configuration>
+              <formats>
+                <format>zip</format>
+              </formats>
+              <recompressZippedFiles>false</recompressZippedFiles>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

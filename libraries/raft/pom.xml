@@ -69,7 +69,7 @@
       <!-- In this profile the simulation runs for minutes, so the optimising JIT compiler pays off. -->
       <id>long</id>
       <properties>
-        <tests.jit>-XX:+TieredCompilation</tests.jit>
+        <tests.jit/>
       </properties>
     </profile>
   </profiles>
