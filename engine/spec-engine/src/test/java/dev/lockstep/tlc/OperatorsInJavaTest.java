@@ -158,6 +158,19 @@ class OperatorsInJavaTest {
   }
 
   @Test
+  void a_class_in_a_package_is_ignored_beside_its_module_unless_it_uses_tlc() throws Exception {
+    compile(Map.of("app.Uses", "package app; class Uses {}", "Half", HALF_CLASS));
+    Files.move(classes.resolve("app/Uses.class"), spec.resolve("Uses.class"));
+    try (Spec loaded = load(List.of(classes))) {
+      assertEvaluatedInJava(loaded);
+    }
+
+    compile(Map.of("app.Half", "package app; " + HALF_CLASS));
+    Files.move(classes.resolve("app/Half.class"), spec.resolve("Half.class"));
+    assertThatThrownBy(this::warnings).hasMessageContaining("app/Half");
+  }
+
+  @Test
   void an_override_that_is_not_compiled_gets_a_warning() throws Exception {
     Files.writeString(classes.resolve("Half.java"), HALF_CLASS);
     Files.writeString(spec.resolve("Uses.java"), "class Uses {}");

@@ -203,6 +203,11 @@ public final class OperatorClasses extends TLAClass {
         return Class.forName(candidate, /* initialize= */ true, loader);
       } catch (ClassNotFoundException e) {
         // Most modules have no such class.
+      } catch (NoClassDefFoundError e) {
+        if (candidate.contains(".")
+            || LinkageCheck.refersToTlc(loader.getResource(candidate + ".class"))) {
+          throw e;
+        }
       }
     }
     return null;

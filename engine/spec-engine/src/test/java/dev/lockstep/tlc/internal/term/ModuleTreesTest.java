@@ -258,6 +258,16 @@ class ModuleTreesTest {
   }
 
   @Test
+  void a_class_in_a_package_is_ignored_beside_its_module() throws Exception {
+    write("Root", "Size == 1", "E == {Size}");
+    Path code = Files.writeString(folder.resolve("Root.java"), "package app; class Root {}");
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, code.toString()))
+        .isZero();
+
+    assertThat(unfolded("E")).isEqualTo("SET(1)");
+  }
+
+  @Test
   void an_override_that_uses_what_it_replaces_is_unsupported() throws Exception {
     write("Root", "Old == 1", "New == {Old}");
     assertThat(ExpandedTermPrinter.of(definition(parse(Map.of("Old", "New")), "Old").body()))

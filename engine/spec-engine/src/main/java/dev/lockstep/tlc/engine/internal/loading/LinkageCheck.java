@@ -2,7 +2,10 @@ package dev.lockstep.tlc.engine.internal.loading;
 
 import dev.lockstep.tlc.engine.internal.ConstantPool;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.invoke.MethodType;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +43,23 @@ public final class LinkageCheck {
     return new LinkageCheck(
             type.getClassLoader(), ConstantPool.of(type.getClassLoader(), type.getName()))
         .findMissing();
+  }
+
+  /**
+   * Returns whether a class file refers to TLC, as every class with operators does. If it does not,
+   * and cannot be loaded under the name of a module, it is other code that lies beside the module
+   * in the folder of its package.
+   */
+  public static boolean refersToTlc(@Nullable URL classFile) {
+    if (classFile == null) {
+      return false;
+    }
+    try (InputStream content = classFile.openStream()) {
+      return new String(content.readAllBytes(), StandardCharsets.ISO_8859_1).contains("tlc2/");
+    } catch (IOException unreadable) {
+      // Ignoring operators could change a verdict.
+      return true;
+    }
   }
 
   private Optional<String> findMissing() {

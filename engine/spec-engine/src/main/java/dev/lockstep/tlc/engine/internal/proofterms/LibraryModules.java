@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.proofterms;
 
 import dev.lockstep.tlc.engine.internal.loading.BundledModules;
+import dev.lockstep.tlc.engine.internal.loading.LinkageCheck;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
 import dev.lockstep.tlc.internal.term.Operator;
 import java.io.IOException;
@@ -66,6 +67,8 @@ final class LibraryModules {
               method ->
                   operators.contains(method.getName())
                       || method.getReturnType().getName().startsWith("tlc2."));
+    } catch (NoClassDefFoundError e) {
+      return LinkageCheck.refersToTlc(classes.getResource(SanyNodes.name(module) + ".class"));
     } catch (ClassNotFoundException | LinkageError unreadable) {
       return true;
     }
