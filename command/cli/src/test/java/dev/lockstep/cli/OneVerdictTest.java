@@ -166,6 +166,9 @@ final class OneVerdictTest {
 
     assertCommand(found, "prove", specOption(source));
     assertDesign(found, design(source), Design::prove);
+    // This setting repeats the configuration, but makes the design write its own.
+    assertDesign(
+        found, design(source).withInvariants(config.replace("INVARIANT ", "")), Design::prove);
   }
 
   @Test

@@ -249,7 +249,12 @@ public final class Definition {
                 sections,
                 old.checksDeadlock() && !settings.allowsDeadlock)
             .withConstants(ConstantValues.of(settings.constants, base, old));
+    // A proof warns if the text asks for this check, so the default must not become a request.
+    String text =
+        ExtendedModules.withoutComments(base.config()).contains("CHECK_DEADLOCK")
+            ? changed.text()
+            : changed.text().replace("\nCHECK_DEADLOCK TRUE\n", "\n");
     // The lines of the new text are not those of the file, so an error must not name the file.
-    return new SpecSource(base.module(), base.directories(), "the configuration", changed.text());
+    return new SpecSource(base.module(), base.directories(), "the configuration", text);
   }
 }
