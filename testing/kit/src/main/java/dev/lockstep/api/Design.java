@@ -80,9 +80,9 @@ public final class Design {
 
   /**
    * Returns a design in which a constant has this value, whatever the configuration or a log says.
-   * The value may be a boolean, a 32-bit integer, a string, an enum constant, a {@code Set}, a
-   * {@code List} (a sequence), a {@code Duration} (in milliseconds), a {@code Map} (a function) or
-   * a record. Do not change it afterwards.
+   * The value may be a boolean, a 32-bit integer, a string, a {@code UUID} (as a string), an enum
+   * constant, a {@code Set}, a {@code List} (a sequence), a {@code Duration} (in milliseconds), a
+   * {@code Map} (a function) or a record. Do not change it afterwards.
    *
    * <p>If the configuration assigns a set to the constant, a list or a single value becomes a set.
    * A string becomes a model value if the configuration has one of that name, or if it replaces
@@ -91,7 +91,7 @@ public final class Design {
    * {@code Set} for a set, and a {@code TlaValue} for new model values.
    */
   public Design with(String constant, Object value) {
-    Objects.requireNonNull(value, constant);
+    Objects.requireNonNull(value, "the constant " + constant + " is null; pass the spec's value");
     return change(settings -> settings.constants.put(constant, value));
   }
 
@@ -166,7 +166,9 @@ public final class Design {
 
   /**
    * Returns a design whose searches are inconclusive if they need more than this positive number of
-   * states. A validation counts the states after each event. The limit does not apply to proofs.
+   * states. A validation counts the states after each event. A model check counts the generated
+   * states, and only at intervals, so it may finish beyond the limit. The limit does not apply to
+   * proofs.
    */
   public Design withMaxStates(long limit) {
     require(limit > 0, "the number of states must be positive, but is " + limit);

@@ -128,13 +128,13 @@ final class DriverClass {
     Variable variable = element.getAnnotation(Variable.class);
     if (variable != null) {
       String name = find("variable", variable.value(), member, spec.variables());
-      bind(name, member, conversion(variable.absent()));
+      bind(name, member, variable.absent());
     }
     ActionBinding.Declaration.of(element).ifPresent(declared -> bind((Method) member, declared));
   }
 
-  private void bind(String name, Member member, ObservedValues conversion) {
-    VariableBinding binding = new VariableBinding(type, member, conversion);
+  private void bind(String name, Member member, String absent) {
+    var binding = new VariableBinding(type, member, conversion(absent), !absent.isEmpty());
     Design.require(variables.put(name, binding) == null, "another member also shows " + name);
   }
 
@@ -157,7 +157,7 @@ final class DriverClass {
           .ifPresent(name -> bind(method, ActionBinding.Declaration.DEFAULT));
     } else {
       ObservedValues.named(member.getName(), spec.variables())
-          .ifPresent(name -> bind(name, member, values));
+          .ifPresent(name -> bind(name, member, /* absent= */ ""));
     }
   }
 

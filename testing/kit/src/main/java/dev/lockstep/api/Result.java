@@ -10,25 +10,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a check, with the verdict, the text and the warnings of the {@code lockstep}
  * command. A check alone fails no test: call {@link #assertHolds} or {@link #assertViolated()}.
  *
- * <p>Messages name the command's options. In Java, use these methods; for others, such as {@code
- * --infer}, run the command.
- *
- * <ul>
- *   <li>{@code --budget-seconds}: {@link Design#withTimeLimit}
- *   <li>{@code --budget-states}: {@link Design#withMaxStates}
- *   <li>{@code --config}: {@link Design#withConfig}
- *   <li>{@code --invariant}: an argument of {@link Design#prove}
- *   <li>{@code --mapping}: {@link Design#withMapping}
- *   <li>{@code --path}: {@link Design#withPath(String...)}
- *   <li>{@code --strict}: {@link Design#strict}
- * </ul>
+ * <p>Messages name the command's options. A result that does not hold adds the matching Java
+ * methods, or says that an option such as {@code --effort} needs the command.
  *
  * <p>A result that does not hold has an HTML report in {@code target/lockstep-reports}, or in
  * {@code build/lockstep-reports} under Gradle. The system property {@code lockstep.reports} chooses
@@ -39,6 +33,29 @@ public final class Result {
   interface Page {
     void write(Path file) throws IOException, SpecException;
   }
+
+  private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]*");
+  private static final Map<String, String> METHODS =
+      Map.of(
+          "--budget-seconds", "Design.withTimeLimit",
+          "--budget-states", "Design.withMaxStates",
+          "--config", "Design.withConfig",
+          "--constants", "Design.with",
+          "--invariant", "Design.prove",
+          "--mapping", "Design.withMapping",
+          "--no-deadlock", "Design.withoutDeadlockCheck",
+          "--path", "Design.withPath",
+          "--step-timeout", "Drive.stepTimeout",
+          "--strict", "Design.strict");
+  private static final Set<String> COMMAND_ONLY =
+      Set.of(
+          "--effort",
+          "--hidden-max",
+          "--infer",
+          "--merge",
+          "--no-invariants",
+          "--shrink",
+          "--solver");
 
   private final Assessment assessment;
   private final String text;
@@ -66,10 +83,7 @@ public final class Result {
     if (result.verdict() == Verdict.HOLDS) {
       return result;
     }
-    if (result.verdict() == Verdict.INCONCLUSIVE) {
-      result =
-          result.withNote("The Javadoc of Result lists the methods for the command's options.");
-    }
+    result = result.withOptionsExplained();
     Path file = null;
     try {
       file = ReportFolder.newFile(title + "-" + verb, ".html");
@@ -95,6 +109,24 @@ public final class Result {
 
   Result withNote(String line) {
     return new Result(assessment, text + "\n" + line, report, cause, violatedProperties);
+  }
+
+  /** Adds a line for each option of the command that the text suggests. */
+  Result withOptionsExplained() {
+    Result result = this;
+    for (String option :
+        OPTION.matcher(text).results().map(MatchResult::group).distinct().toList()) {
+      if (METHODS.containsKey(option)) {
+        result = result.withNote("In Java, use " + METHODS.get(option) + " for " + option + ".");
+      } else if (COMMAND_ONLY.contains(option)) {
+        result =
+            result.withNote(
+                "The Java API has no method for "
+                    + option
+                    + ". To use it, run the lockstep command.");
+      }
+    }
+    return result;
   }
 
   Result withViolated(List<String> properties) {

@@ -38,6 +38,7 @@ final class TypedDriver implements Driver, TypedSteps {
   private List<Diagnostic> warnings = List.of();
   private @Nullable DriverClass members;
   private @Nullable Object instance;
+  private boolean isInitial;
 
   TypedDriver(
       Function<Setup, ?> factory,
@@ -68,6 +69,7 @@ final class TypedDriver implements Driver, TypedSteps {
       throw new AdapterException("the factory of the driver returned null");
     }
     instance = created;
+    isInitial = true;
     members =
         classes.computeIfAbsent(
             created.getClass(), type -> new DriverClass(type, spec, values, unsupported.keySet()));
@@ -88,6 +90,7 @@ final class TypedDriver implements Driver, TypedSteps {
 
   @Override
   public boolean step(String action, Arguments arguments) throws Exception {
+    isInitial = false;
     Optional<ActionBinding.Outputs> outputs =
         action(action).take(Objects.requireNonNull(instance), arguments.values());
     returned = outputs.orElse(ActionBinding.Outputs.NONE);
@@ -100,7 +103,7 @@ final class TypedDriver implements Driver, TypedSteps {
     forEachCalls(driver, Calls::settle);
     Map<String, TlaValue> state = new HashMap<>();
     for (Map.Entry<String, VariableBinding> variable : members().variables.entrySet()) {
-      state.put(variable.getKey(), variable.getValue().read(driver));
+      state.put(variable.getKey(), variable.getValue().read(driver, isInitial));
     }
     return state;
   }

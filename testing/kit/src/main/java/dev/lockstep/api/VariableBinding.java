@@ -24,6 +24,7 @@ final class VariableBinding {
   private final @Nullable DriverMethod method;
   private final ObservedValues values;
   private final boolean fillsMaps;
+  private final boolean hasOwnAbsent;
   private boolean hasIndexZero;
   private TlaValue initial = TlaValue.sequence(List.of());
 
@@ -36,8 +37,9 @@ final class VariableBinding {
    */
   private record Entry(TlaValue key, List<TlaValue> arguments, List<Entry> inner) {}
 
-  VariableBinding(Class<?> driver, Member member, ObservedValues values) {
+  VariableBinding(Class<?> driver, Member member, ObservedValues values, boolean hasOwnAbsent) {
     this.member = member;
+    this.hasOwnAbsent = hasOwnAbsent;
     this.method =
         member instanceof Method getter
             ? new DriverMethod(getter, new ParameterValues(values, driver))
@@ -90,7 +92,7 @@ final class VariableBinding {
 
   /** Rejects a field whose first value shows that it only shares the variable's name. */
   void checkKind(Object driver, TlaValue start) throws Exception {
-    TlaValue shown = read(driver);
+    TlaValue shown = read(driver, /* isInitial= */ false);
     if (ValueParts.isCompound(shown) != ValueParts.isCompound(start)
         || shown instanceof TlaValue.Bool != start instanceof TlaValue.Bool
         || shown instanceof TlaValue.Int != start instanceof TlaValue.Int) {
@@ -100,10 +102,13 @@ final class VariableBinding {
     }
   }
 
-  TlaValue read(Object driver) throws Exception {
+  TlaValue read(Object driver, boolean isInitial) throws Exception {
     Object value =
         method == null ? ((Field) member).get(driver) : read(driver, method, List.of(), domain);
     try {
+      if (isInitial && !hasOwnAbsent && domain.isEmpty()) {
+        requireKeys(value, initial);
+      }
       TlaValue shown =
           values.encodeExactly(fillsMaps && domain.isEmpty() ? filled(value, initial) : value);
       return hasIndexZero ? fromZero(shown, initial) : shown;
@@ -131,6 +136,41 @@ final class VariableBinding {
       function.put(entry.key(), read(driver, method, entry.arguments(), entry.inner()));
     }
     return function;
+  }
+
+  /**
+   * Rejects a map that starts without a key of {@code template}, unless the driver's value for null
+   * fills the gap. Such a map usually leaves out its default values, which is no violation.
+   */
+  private void requireKeys(@Nullable Object value, TlaValue template) {
+    if (!(value instanceof Map<?, ?> map)) {
+      return;
+    }
+    Map<String, TlaValue> lacking = ValueParts.byKeyText(template);
+    boolean hasTooFew = map.size() < lacking.size();
+    map.forEach(
+        (key, image) -> {
+          TlaValue inner =
+              lacking.remove(LoggedValue.keyText(keyOf(template, values.encodeExactly(key))));
+          if (inner != null) {
+            requireKeys(image, inner);
+          }
+        });
+    lacking.forEach(
+        (key, inner) -> {
+          if (!hasTooFew || values.isNone(inner)) {
+            return;
+          }
+          if (fillsMaps && ValueParts.isFunction(inner)) {
+            requireKeys(Map.of(), inner);
+            return;
+          }
+          throw new AdapterException(
+              ("%s starts without the key %s, for which the spec has %s. If a missing key stands"
+                      + " for this value, name it with @Variable(absent = ...), or with"
+                      + " driver(...).absent(...) if all members share it")
+                  .formatted(DriverMethod.describe(member), key, inner));
+        });
   }
 
   /** Adds the keys of {@code template} that a map lacks, at all levels. */

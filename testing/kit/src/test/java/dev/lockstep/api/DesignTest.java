@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -116,6 +118,30 @@ final class DesignTest {
     design.with("Boss", "a").check().assertViolated("NoBoss");
     renamed.check().assertViolated("NoBoss");
     renamed.record(log -> log.event("Pick", "p").record()).assertViolated("NoBoss");
+  }
+
+  @Test
+  void a_uuid_is_the_same_value_in_a_constant_and_in_a_log() {
+    UUID node = UUID.fromString("524fc282-c03e-47ee-9410-0cc4c8c39b53");
+    Design design = OWNERS.with("Node", Set.of(node));
+
+    design.record(log -> log.event("Claim", node).record()).assertHolds();
+    design.record(log -> log.event("Claim", new UUID(1, 2)).record()).assertViolated();
+    assertThatThrownBy(OWNERS.with("Node", 1L << 40)::check)
+        .hasMessageContaining("pass it as a string");
+  }
+
+  @Test
+  void a_failure_names_the_method_for_an_option_that_it_suggests() throws IOException {
+    Result deadlock =
+        module("VARIABLE x Init == x = 0 Next == FALSE /\\ x' = x Ok == x = 0")
+            .withInvariants("Ok")
+            .check();
+
+    assertThat(deadlock.toString()).contains("use Design.withoutDeadlockCheck for --no-deadlock");
+    assertThat(OWNERS.with("Max", 2).check().toString()).doesNotContain("In Java");
+    Result proof = Result.of(deadlock.assessment(), "the solver needs a higher --effort.");
+    assertThat(proof.withOptionsExplained().toString()).contains("has no method for --effort");
   }
 
   @Test

@@ -195,6 +195,29 @@ class ShownValuesTest {
     }
   }
 
+  @Test
+  @SuppressWarnings("unused") // The driver finds the field by reflection.
+  void a_map_that_starts_without_a_key_gives_no_verdict_unless_its_member_names_a_value() {
+    class NamesAWrongValue {
+      @Variable(absent = "1")
+      final Map<String, Integer> stored = Map.of();
+    }
+    Design shelf = Design.of("typed/Shelf.tla");
+
+    for (Drive drive : List.of(shelf.driver(Shelf::new), shelf.driver(Shelf::new).absent("none"))) {
+      assertThatThrownBy(drive::run)
+          .hasMessageContainingAll("Shelf.stored starts without the key", "@Variable(absent");
+      assertThatThrownBy(drive::walk).hasMessageContaining("starts without the key");
+    }
+    shelf
+        .driver(NamesAWrongValue::new)
+        .unsupported("Put", "unused")
+        .unsupported("Get", "unused")
+        .unsupported("Remove", "unused")
+        .run()
+        .assertViolated();
+  }
+
   static class Counter {
     int count;
 

@@ -33,7 +33,7 @@ final class ConstantValues {
   static Map<String, TlaValue> of(
       Map<String, Object> given, SpecSource source, Configuration config) throws SpecException {
     requireDeclared(given.keySet(), source, config);
-    ObservedValues codec = new ObservedValues(SpecWords.strings(source));
+    ObservedValues codec = ObservedValues.forConstants(SpecWords.strings(source));
     Map<String, TlaValue> known = new LinkedHashMap<>(config.constants());
     Map<String, TlaValue> guessed = new LinkedHashMap<>();
     Map<String, TlaValue> values = new LinkedHashMap<>();

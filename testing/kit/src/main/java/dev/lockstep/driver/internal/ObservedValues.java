@@ -56,9 +56,15 @@ public final class ObservedValues {
   private final LogValues everyday;
   private final Instant origin;
   private final Optional<TlaValue> none;
+  private final boolean isForConstants;
 
   /** The string of the spec that each UUID or 64-bit id stands for. */
   private final Map<String, String> ids = new HashMap<>();
+
+  /** Returns the conversion for constants, in which a new UUID is a string, as it is in a log. */
+  public static ObservedValues forConstants(Set<String> texts) {
+    return new ObservedValues(texts, Instant.EPOCH, Optional.empty(), /* isForConstants= */ true);
+  }
 
   /** Creates a conversion that refuses null, and counts times from the epoch. */
   public ObservedValues(Set<String> texts) {
@@ -72,7 +78,13 @@ public final class ObservedValues {
    * @param none the value for null and an empty Optional
    */
   public ObservedValues(Set<String> texts, Instant origin, Optional<TlaValue> none) {
+    this(texts, origin, none, /* isForConstants= */ false);
+  }
+
+  private ObservedValues(
+      Set<String> texts, Instant origin, Optional<TlaValue> none, boolean isForConstants) {
     this.texts = texts;
+    this.isForConstants = isForConstants;
     this.codec = Codec.withModelValues(Set.of()).withStrings(texts);
     this.everyday = LogValues.DEFAULT.withTimeOrigin(origin.toEpochMilli());
     this.origin = origin;
@@ -86,7 +98,7 @@ public final class ObservedValues {
 
   /** Returns a conversion with another value for null and an empty Optional. */
   public ObservedValues withNone(TlaValue value) {
-    return new ObservedValues(texts, origin, Optional.of(value));
+    return new ObservedValues(texts, origin, Optional.of(value), isForConstants);
   }
 
   Instant origin() {
@@ -205,11 +217,17 @@ public final class ObservedValues {
       case Optional<?> optional -> encode(optional.orElseThrow());
       case AtomicReference<?> reference -> encode(reference.get());
       case UUID id when id.getMostSignificantBits() == 0 -> encode(id.getLeastSignificantBits());
+      case UUID id when isForConstants -> TlaValue.of(id.toString());
+      case UUID id ->
+          throw new IllegalArgumentException(
+              id + " is no id that came from the spec; show the spec's value for it");
       case null, default ->
           throw new IllegalArgumentException(
               text
-                  + " does not fit into an integer of TLC, which has 32 bits, and is no id that"
-                  + " came from the spec; show the spec's value for it");
+                  + " does not fit into an integer of TLC, which has 32 bits"
+                  + (isForConstants
+                      ? "; if it is an id, pass it as a string"
+                      : ", and is no id that came from the spec; show the spec's value for it"));
     };
   }
 
