@@ -106,7 +106,7 @@ final class CompletionScripts {
   private List<String> completions(CommandSpec verb, ArgSpec argument) {
     String label = argument.paramLabel();
     String name = argument instanceof OptionSpec option ? UsageHints.mainName(option) : label;
-    if (label.startsWith(PROTOCOL) || name.equals("--protocol")) {
+    if (label.startsWith(PROTOCOL)) {
       return catalog.protocols().stream()
           .flatMap(CompletionScripts::spellings)
           .filter(this::isWorthOffering)

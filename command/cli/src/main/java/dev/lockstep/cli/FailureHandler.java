@@ -247,16 +247,14 @@ final class FailureHandler {
         : Optional.empty();
   }
 
-  /** Returns a specific error if the user gave {@code --spec} to a verb that needs a protocol. */
+  /** Returns a specific error if the user gave a spec to a verb that needs a protocol. */
   private static Optional<InputException> ownSpecError(CommandLine verb) {
     boolean takesProtocol =
         verb.getCommandSpec().args().stream().anyMatch(a -> a.paramLabel().equals("PROTOCOL"));
     return verb.getUnmatchedArguments().stream()
-        .filter(word -> takesProtocol && word.matches("--spec(=.*)?"))
+        .filter(word -> takesProtocol && word.matches("--(spec|config)(=.*)?"))
         .findFirst()
-        .map(
-            word ->
-                InputException.of("unknown option '--spec'").hint(UsageHints.ownSpec("FILE.tla")));
+        .map(word -> UsageHints.needsProtocol("FILE.tla"));
   }
 
   private static String usageProblem(ParameterException failure, CommandLine command) {

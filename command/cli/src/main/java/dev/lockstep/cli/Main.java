@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.catalog.Catalog;
 import dev.lockstep.cli.internal.check.PlainCheck;
 import dev.lockstep.cli.internal.cluster.ClusterCommand;
 import dev.lockstep.cli.internal.cluster.MaelstromCommand;
@@ -200,7 +201,7 @@ public final class Main {
       List<String> arguments) {
     FailureHandler failures = new FailureHandler(Version.ofLockstep());
     boolean coloured = terminal.out() && terminal.colour();
-    List<String> words = SpecArgument.rewrite(command, rewriteHelpVerb(arguments));
+    List<String> words = SpecArgument.rewrite(command, rewriteHelpVerb(arguments), Catalog::load);
     try {
       command
           .setOut(out)

@@ -1,52 +1,124 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.catalog.Catalog;
+import dev.lockstep.catalog.CatalogException;
+import dev.lockstep.catalog.Model;
+import dev.lockstep.catalog.Protocol;
+import dev.lockstep.cli.internal.option.SpecOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Lets a {@code .tla} file stand in place of a protocol, in every verb that has {@code --spec}. */
+/**
+ * Lets a {@code .tla} file stand in place of a protocol, in every argument that has the label
+ * {@code PROTOCOL}. The spec, the proof or a model's module of a protocol becomes the name of that
+ * protocol. Any other module, and one with its own configuration, becomes {@code --spec} if the
+ * verb has that option. Otherwise the file stays, and the verb names another one to use.
+ */
 final class SpecArgument {
 
   private static final String SPEC = "--spec";
-  private static final String CONFORMS = "--conforms";
+  private static final String PROTOCOL = "PROTOCOL";
+
+  /** The options that ask for the module itself, even if it belongs to a protocol. */
+  private static final Set<String> MODULE_OPTIONS = Set.of("--config", "--path", "--invariant");
 
   private SpecArgument() {}
 
-  /** Returns the command line with {@code --spec} before such a file. */
-  static List<String> rewrite(CommandLine command, List<String> words) {
+  /**
+   * Returns the command line with a protocol or {@code --spec} for each such file.
+   *
+   * @param catalog is called only for a file beside a {@code models.json}
+   */
+  static List<String> rewrite(CommandLine command, List<String> words, Supplier<Catalog> catalog) {
     int end = words.contains("--") ? words.indexOf("--") : words.size();
-    if (words.subList(0, end).stream().anyMatch(word -> name(word).equals(SPEC))) {
+    List<String> names = words.subList(0, end).stream().map(word -> word.split("=", 2)[0]).toList();
+    if (names.contains(SPEC)) {
       return words;
     }
-    List<String> rewritten = new ArrayList<>(words);
+    boolean wantsModule = names.stream().anyMatch(MODULE_OPTIONS::contains);
+    List<String> rewritten = new ArrayList<>();
     CommandSpec verb = command.getCommandSpec();
+    int position = 0;
     int next = 0;
     while (next < end) {
-      int index = next++;
-      String word = words.get(index);
-      OptionSpec option = verb.optionsMap().get(word);
+      int start = next++;
+      String word = words.get(start);
+      OptionSpec option = verb.optionsMap().get(names.get(start));
       CommandLine subcommand = verb.subcommands().get(word);
+      String value = "";
+      boolean takesProtocol = false;
       if (option != null) {
-        next += option.arity().min();
-      }
-      if (name(word).equals(CONFORMS) && next <= end && words.get(next - 1).endsWith(".tla")) {
-        rewritten.set(index, SPEC + word.substring(CONFORMS.length()));
-        break;
+        boolean isJoined = word.contains("=");
+        next = isJoined ? next : Math.min(end, next + option.arity().min());
+        takesProtocol = option.paramLabel().equals(PROTOCOL);
+        if (takesProtocol) {
+          value = isJoined ? word.substring(word.indexOf('=') + 1) : words.get(next - 1);
+        }
       } else if (subcommand != null) {
         verb = subcommand.getCommandSpec();
-      } else if (!word.startsWith("-")) {
-        if (word.endsWith(".tla") && verb.optionsMap().containsKey(SPEC)) {
-          rewritten.add(index, SPEC);
-        }
-        break;
+      } else if (!word.startsWith("-") && !verb.positionalParameters().isEmpty()) {
+        ArgSpec first = verb.positionalParameters().getFirst();
+        takesProtocol = first.paramLabel().startsWith(PROTOCOL);
+        boolean isList = first.paramLabel().equals(PROTOCOL) && first.arity().max() > 1;
+        value = position++ == 0 || isList ? word : "";
+      }
+      boolean takesSpec = verb.optionsMap().containsKey(SPEC);
+      Optional<String> protocol =
+          takesProtocol && value.endsWith(".tla")
+              ? protocolOf(value, takesSpec, wantsModule, catalog)
+              : Optional.empty();
+      if (protocol.isPresent()) {
+        rewritten.add((option == null ? "" : names.get(start) + "=") + protocol.get());
+      } else if (takesSpec && value.endsWith(".tla")) {
+        rewritten.addAll(List.of(SPEC, value));
+      } else {
+        rewritten.addAll(words.subList(start, next));
       }
     }
+    rewritten.addAll(words.subList(end, words.size()));
     return rewritten;
   }
 
-  private static String name(String option) {
-    return option.split("=", 2)[0];
+  private static Optional<String> protocolOf(
+      String file, boolean takesSpec, boolean wantsModule, Supplier<Catalog> loader) {
+    try {
+      Path module = Path.of(file).toAbsolutePath();
+      if (!SpecOptions.isInProtocolFolder(module)
+          || (takesSpec && (wantsModule || Files.exists(SpecOptions.defaultConfig(module))))) {
+        return Optional.empty();
+      }
+      Catalog catalog = loader.get();
+      for (Protocol protocol : catalog.protocols()) {
+        Optional<Path> folder = catalog.folder(protocol);
+        if (folder.isPresent()
+            && Files.isSameFile(folder.get(), module.getParent())
+            && modules(protocol).anyMatch(name -> module.endsWith(name + ".tla"))) {
+          return Optional.of(protocol.name());
+        }
+      }
+      return Optional.empty();
+    } catch (InvalidPathException | IOException | CatalogException e) {
+      // The verb reports a file or a catalog that it cannot read.
+      return Optional.empty();
+    }
+  }
+
+  /** Leaves out other modules in the folder, because the protocol's verdict may not cover them. */
+  private static Stream<String> modules(Protocol protocol) {
+    return Stream.concat(
+        Stream.of(protocol.spec(), protocol.proofModule()),
+        protocol.models().stream().map(Model::module));
   }
 }

@@ -28,7 +28,7 @@ class BeginnerMistakesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"simulate", "conform", "verify"})
+  @ValueSource(strings = {"scenario", "conform", "pin"})
   void a_verb_that_needs_code_names_the_verb_for_a_spec_file(String verb) {
     CommandRun run = CommandRun.of(verb, "Jobs.tla");
 

@@ -59,7 +59,7 @@ class MainTest {
     assertThat(run.err().lines())
         .hasSizeLessThanOrEqualTo(24)
         .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(Math.max(columns, 72)))
-        .anyMatch(line -> line.endsWith("  lockstep check 2pc"));
+        .anyMatch(line -> line.endsWith("  lockstep check My.tla"));
   }
 
   @Test
@@ -211,6 +211,8 @@ class MainTest {
     "maelstrom test, --runs, --test-count",
     "maelstrom test, --consistency, --consistency-models",
     "worker, --timeout, --wait-seconds",
+    "explore, --start, --steps",
+    "check, --max-length, --depth",
     "raft restore, --out, --to"
   })
   void a_released_spelling_is_a_hidden_alias(String verb, String name, String released) {
@@ -220,57 +222,6 @@ class MainTest {
     CommandRun.of(words, released)
         .assertBadInput()
         .contains("Missing required parameter for option");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "simulate M.tla",
-        "simulate --spec M.tla",
-        "simulate --spec=M.tla",
-        "scenario M.tla",
-        "conform M.tla",
-        "conform --spec M.tla",
-        "verify M.tla",
-        "list M.tla",
-        "pin M.tla",
-        "site target/unwritten --protocol M.tla",
-        "new time/unwritten --like M.tla"
-      })
-  void a_verb_that_needs_a_protocol_names_the_verbs_for_a_module(String line) {
-    CommandRun.of(line.split(" "))
-        .assertBadInput()
-        .contains("check --simulate", "drive")
-        .doesNotContain("--seed");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "check --strict M.tla, check --strict --spec M.tla",
-    "--tlc a.jar prove M.tla, --tlc a.jar prove --spec M.tla",
-    "validate --config C.tla M.tla log, validate --config C.tla --spec M.tla log",
-    "drive M.tla -- run --spec N.tla, drive --spec M.tla -- run --spec N.tla",
-    "cluster --conforms=M.tla, cluster --spec=M.tla",
-    "cluster --conforms M.tla, cluster --spec M.tla",
-    "drive 2pc -- M.tla, drive 2pc -- M.tla",
-    "validate log.tla --spec=M.tla, validate log.tla --spec=M.tla",
-    "tlc M.tla, tlc M.tla"
-  })
-  void a_module_may_stand_in_place_of_a_protocol(String typed, String meant) {
-    assertThat(SpecArgument.rewrite(Main.verbs(TerminalInfo.NONE), List.of(typed.split(" "))))
-        .containsExactly(meant.split(" "));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"--workers=1", "--strict"})
-  void check_takes_a_module(String option, @TempDir Path folder) throws Exception {
-    Path module =
-        Files.writeString(
-            folder.resolve("M.tla"),
-            "---- MODULE M ----\nVARIABLE x\nI == x = 0\nN == x' = 1\n====\n");
-    Files.writeString(folder.resolve("M.cfg"), "INIT I NEXT N INVARIANT I");
-
-    CommandRun.of("check", module.toString(), option).assertViolated().contains("x: 0 -> 1");
   }
 
   @Test

@@ -249,7 +249,7 @@ final class PlaygroundBrowserTest {
     click(step("s1", "Timeout"));
     assertThat(text(".play-counter")).isEqualTo("Step 1");
     assertThat(text(".play-caption")).contains("The protocol allows this step", "MaxElections");
-    assertThat(copyable()).matches("lockstep explore raft --playground loss --steps 0(\\.\\w+){2}");
+    assertThat(copyable()).matches("lockstep explore raft --playground loss --start 0(\\.\\w+){2}");
 
     click(".play-refused summary");
     find(".play-refused .play-guard");

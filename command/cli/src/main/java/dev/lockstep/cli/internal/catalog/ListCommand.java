@@ -10,17 +10,22 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.cli.internal.catalog.VerifyResults.Result;
 import dev.lockstep.cli.internal.error.ExitCode;
+import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.TextTable;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.output.Verdicts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -28,8 +33,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * The verb {@code list}. It shows the protocols, their models, and the expected result that is
@@ -38,6 +45,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "list",
     header = "List the protocols, their models and their results.",
+    customSynopsis = {
+      "lockstep list [OPTIONS] [PROTOCOL...]",
+      "lockstep list [OPTIONS] FILE.tla [--config FILE]"
+    },
     description = {
       "Without PROTOCOL, this lists all protocols by chapter. Every verb also accepts the aliases"
           + " of a protocol, such as 2pc or TwoPhaseCommit.",
@@ -48,11 +59,13 @@ import picocli.CommandLine.Parameters;
           + " property that the protocol does not promise.",
       "The results of `lockstep verify` are shown until Lockstep is built again or the specs"
           + " change.",
+      "With FILE.tla, this lists the constants, variables, actions and properties of your spec.",
       "To use protocols of your own, set the environment variable LOCKSTEP_SPECS to their folder."
           + " That folder must contain a file CHAPTER/PROTOCOL/models.json for each protocol."
     },
     footer = {
       "  lockstep list",
+      "  lockstep list My.tla            the parts of your spec",
       "  lockstep list --about           a line for each protocol",
       "  lockstep list 2pc               all models of a protocol, each with a description",
       "  lockstep list two-phase-commit --out specs",
@@ -64,11 +77,15 @@ public final class ListCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
 
+  @Spec CommandSpec verb;
+
   @Parameters(
       arity = "0..*",
       paramLabel = "PROTOCOL",
       description = "List only these protocols, with a description of each model.")
   List<String> names = List.of();
+
+  @Mixin SpecOptions own = new SpecOptions();
 
   @Option(
       names = "--about",
@@ -90,7 +107,13 @@ public final class ListCommand implements Callable<Integer> {
   @Nullable Path out;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InputException, SpecException {
+    Optional<SpecSource> source = own.source();
+    if (source.isPresent()) {
+      own.rejectProtocolArguments(verb);
+      SpecListing.print(source.get(), output);
+      return ExitCode.OK;
+    }
     Catalog catalog = Catalog.load();
     List<Protocol> protocols =
         names.isEmpty()

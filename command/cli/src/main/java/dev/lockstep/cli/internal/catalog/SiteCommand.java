@@ -8,6 +8,7 @@ import dev.lockstep.catalog.Protocol;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.OpenOption;
+import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.option.WorkerCount;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.ProgressLine;
@@ -15,16 +16,20 @@ import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.site.Site;
 import dev.lockstep.site.SiteException;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The verb {@code site}, which generates the project's static web pages. */
 @Command(
@@ -39,22 +44,29 @@ import picocli.CommandLine.Parameters;
           + " `lockstep explore`."
     },
     footer = {
-      "  lockstep site pages                  all protocols, with all runs",
-      "  lockstep site pages --protocol raft  one protocol alone",
-      "  lockstep site pages --no-runs        in seconds"
+      "  lockstep site pages                    all protocols, with all runs",
+      "  lockstep site pages --protocol raft    one protocol alone",
+      "  lockstep site pages --protocol My.tla  a page for your spec",
+      "  lockstep site pages --no-runs          in seconds"
     })
 public final class SiteCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
+
+  @Spec CommandSpec verb;
 
   @Parameters(paramLabel = "DIR", description = "The output folder.")
   Path folder;
 
   @Option(
       names = "--protocol",
-      paramLabel = "NAME",
-      description = "Include only this protocol; may be repeated.")
+      paramLabel = "PROTOCOL",
+      description =
+          "Include only this protocol; may be repeated. With your .tla file, write one page on"
+              + " which a reader can play that spec.")
   List<String> protocols = List.of();
+
+  @Mixin SpecOptions own = new SpecOptions();
 
   @Option(names = "--no-runs", description = "Omit scenarios, counterexamples and playgrounds.")
   boolean withoutRuns;
@@ -83,6 +95,11 @@ public final class SiteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InputException, SpecException, IOException, InterruptedException {
     requireJobCount("--workers", jobs);
+    Optional<SpecSource> source = own.source();
+    if (source.isPresent()) {
+      own.rejectProtocolArguments(verb, "--open", "--workers");
+      return writeSpec(source.get());
+    }
     Catalog catalog = Catalog.load();
     List<Protocol> chosen =
         protocols.isEmpty()
@@ -126,6 +143,26 @@ public final class SiteCommand implements Callable<Integer> {
                   TextFormats.number(made.runs())));
     }
     opening.show(first, output);
+    return ExitCode.OK;
+  }
+
+  private int writeSpec(SpecSource source)
+      throws InputException, SpecException, IOException, InterruptedException {
+    String summary;
+    try {
+      summary = Site.makeForSpec(source, own.toArguments(), folder);
+    } catch (SiteException e) {
+      throw InputException.from(e);
+    }
+    Path page = folder.resolve("index.html");
+    if (output.isJson()) {
+      ObjectNode document = output.document().put("page", page.toString());
+      document.putArray("playgrounds").add(summary);
+      output.print(document);
+    } else {
+      output.line(page + ": " + summary);
+    }
+    opening.show(page, output);
     return ExitCode.OK;
   }
 

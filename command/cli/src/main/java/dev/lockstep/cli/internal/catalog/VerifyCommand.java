@@ -8,8 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.internal.PinnedProof;
-import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.check.CheckCommand;
 import dev.lockstep.cli.internal.error.ProgramName;
+import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.option.WorkerCount;
 import dev.lockstep.cli.internal.output.CommandOutput;
@@ -39,8 +40,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * The verb {@code verify}, which runs all checks of the spec, the code and the simulated runs of
@@ -49,6 +52,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     header = "Run all checks of a protocol, and show the results in one table.",
+    customSynopsis = {
+      "lockstep verify [OPTIONS] [PROTOCOL...]",
+      "lockstep verify [OPTIONS] FILE.tla [--config FILE]"
+    },
     description = {
       "This model checks the spec, its twins (deliberately wrong variants) and its probes"
           + " (reachability checks). It compares the code with the spec in both directions, and"
@@ -57,11 +64,13 @@ import picocli.CommandLine.Parameters;
           + " (deliberately wrong versions) of the code, all of which must be detected.",
       "All figures are recomputed. A figure that differs from the recorded one is a violation. The"
           + " output lists the properties that have a proof, but only `lockstep prove` checks the"
-          + " proof."
+          + " proof.",
+      "With FILE.tla, this checks only the model of your spec, and lists what it has left out."
     },
     footer = {
       "  lockstep verify",
       "  lockstep verify two-phase-commit",
+      "  lockstep verify My.tla",
       "  lockstep verify raft --alone",
       "  lockstep verify two-phase-commit --nightly --runs 100000"
     })
@@ -69,12 +78,16 @@ public final class VerifyCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
 
+  @Spec CommandSpec verb;
+
   @Parameters(
       arity = "0..*",
       paramLabel = "PROTOCOL",
       description =
           "Verify only these protocols and those that extend them (default: all protocols).")
   List<String> names = List.of();
+
+  @Mixin SpecOptions own = new SpecOptions();
 
   @Option(names = "--alone", description = "Leave out the protocols that extend the named ones.")
   boolean alone;
@@ -131,7 +144,10 @@ public final class VerifyCommand implements Callable<Integer> {
   @Mixin StrictOption strictness = new StrictOption();
 
   @Override
-  public Integer call() throws InputException, InterruptedException {
+  public Integer call() throws Exception {
+    if (own.source().isPresent()) {
+      return verifySpec();
+    }
     requireJobCount("--workers", jobs);
     rejectIf(runs < 1 || nodes < 1, "--runs and --nodes must be at least 1");
     Catalog catalog = Catalog.load();
@@ -180,6 +196,31 @@ public final class VerifyCommand implements Callable<Integer> {
       show(catalog, assessment, protocols, answers, usage, elapsed);
     }
     return Verdicts.of(assessment.outcome()).exitCode();
+  }
+
+  /** Checks the model of a user's spec, and names the commands for the other checks. */
+  private int verifySpec() throws Exception {
+    own.rejectProtocolArguments(verb, "--workers", "--strict");
+    Map<String, String> omitted = new LinkedHashMap<>();
+    omitted.put("unused actions", "check --coverage %s");
+    omitted.put("mutants", "mutants %s");
+    omitted.put("proofs", "prove %s --invariant NAME --infer");
+    omitted.put("code", "drive %s -- COMMAND");
+    omitted.put("runs", "validate %s LOG");
+    int code = CheckCommand.of(output, own, strictness, jobs).omitting(omitted.keySet()).call();
+    if (!output.isJson()) {
+      output.line("");
+      output.line(
+          "Only this model was checked, because a spec alone has no code, twins or probes.");
+      TextTable table = new TextTable("not checked", "command");
+      omitted.forEach(
+          (check, command) ->
+              table.row(
+                  check,
+                  ProgramName.substitute("lockstep " + command.formatted(own.toArguments()))));
+      output.table(2, table);
+    }
+    return code;
   }
 
   private static List<String> warnings(List<Answer> answers) {

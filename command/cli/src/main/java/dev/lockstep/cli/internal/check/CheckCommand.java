@@ -40,6 +40,7 @@ import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,19 +67,19 @@ import picocli.CommandLine.Parameters;
           + " violate a property, so they hold if that violation is found. With --model, the"
           + " counterexample is also shown.",
       "",
-      "With --spec, this checks a spec of your own.",
+      "With FILE.tla, this checks a spec of your own.",
       ""
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
     footer = {
+      "  lockstep check My.tla --config Small.cfg --workers 4",
+      "  lockstep check My.tla --report bug.html --open",
       "  lockstep check two-phase-commit",
       "  lockstep check two-phase-commit --model blocking",
-      "  lockstep check My.tla --config My.cfg --workers 4",
-      "  lockstep check My.tla --report bug.html --open",
       "  lockstep check My.tla --no-deadlock --junit junit.xml",
       "  lockstep check My.tla --coverage --itf bug.itf.json --dot My.dot",
-      "  lockstep check My.tla --simulate --depth 200 --budget-seconds 600",
+      "  lockstep check My.tla --simulate --max-length 500 --budget-seconds 600",
       "  lockstep check My.tla --symmetry",
       "  lockstep check My.tla --checkpoint states",
       "  lockstep check My.tla --recover states",
@@ -170,9 +171,37 @@ public final class CheckCommand implements Callable<Integer> {
    */
   private final List<Runnable> cleanups = new CopyOnWriteArrayList<>();
 
+  private List<String> notChecked = List.of();
+
   /** Makes all checks of this process run on a cluster. */
   public static void useBackend(CheckBackend cluster) {
     backend = Optional.of(cluster);
+  }
+
+  /** Returns a check of a user's spec, which another verb runs with its own output. */
+  public static CheckCommand of(
+      CommandOutput output, SpecOptions spec, StrictOption strictness, int workers) {
+    CheckCommand check = new CheckCommand();
+    check.output = output;
+    check.specOptions = spec;
+    check.strictness = strictness;
+    check.workers = Optional.of(workers);
+    return check;
+  }
+
+  /** Makes this check a random simulation, and returns it. */
+  public CheckCommand simulating(long seed, long runs, Optional<Integer> maxLength) {
+    searchOptions.simulate = true;
+    searchOptions.seed = Optional.of(seed);
+    searchOptions.behaviours = Optional.of(runs);
+    searchOptions.maxLength = maxLength;
+    return this;
+  }
+
+  /** Makes the JSON document of this check list the checks that its verb has left out. */
+  public CheckCommand omitting(Collection<String> checks) {
+    notChecked = List.copyOf(checks);
+    return this;
   }
 
   @Override
@@ -302,8 +331,6 @@ public final class CheckCommand implements Callable<Integer> {
     return walk.get().model();
   }
 
-  // Checks a user's own spec, and returns the exit code.
-
   // Checks one model, and returns the exit code.
   private int checkOne(CheckSubject subject)
       throws InputException, SpecException, InterruptedException {
@@ -393,8 +420,6 @@ public final class CheckCommand implements Callable<Integer> {
     }
   }
 
-  // Checks one model of the catalog, and returns the exit code.
-
   // Checks all models of a protocol, and returns the exit code.
 
   private int checkAll(SpecFiles files) throws SpecException, InterruptedException {
@@ -450,10 +475,11 @@ public final class CheckCommand implements Callable<Integer> {
   private void printJson(ObjectNode document, ObjectNode members) {
     specOptions.spec.ifPresent(spec -> document.put("spec", spec.toString()));
     document.setAll(members);
+    if (!notChecked.isEmpty()) {
+      notChecked.forEach(document.putArray("notChecked")::add);
+    }
     output.print(document);
   }
-
-  // Returns the line that compares the result with the pinned one.
 
   private Options limits() {
     Options options = Options.deterministic().withStop(interruption::isStopRequested);

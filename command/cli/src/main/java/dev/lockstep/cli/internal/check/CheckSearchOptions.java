@@ -52,16 +52,20 @@ final class CheckSearchOptions {
 
   @Option(
       names = "--seed",
-      paramLabel = "N",
+      paramLabel = "S",
       description = "With --simulate, the seed (default: a random one, which is shown).")
   Optional<Long> seed = Optional.empty();
 
   @Option(
-      names = "--depth",
+      names = "--max-length",
       paramLabel = "N",
       description =
-          "With --simulate, the maximum number of states in a behaviour (default: 200, or 100 with"
+          "With --simulate, the maximum number of steps in a behaviour (default: 199, or 99 with"
               + " --walk uniform).")
+  Optional<Integer> maxLength = Optional.empty();
+
+  /** The released form of {@code --max-length}, which counts states instead of steps. */
+  @Option(names = "--depth", hidden = true)
   Optional<Integer> depth = Optional.empty();
 
   @Option(
@@ -180,6 +184,10 @@ final class CheckSearchOptions {
       throw InputException.of("--walk must be swarm or uniform, not " + walk.orElseThrow());
     }
     rejectIf(isUniform() && !weights.isEmpty(), "--walk uniform and --weight exclude each other");
+    rejectIf(maxLength.isPresent() && !simulate, "--max-length requires --simulate");
+    rejectIf(
+        maxLength.isPresent() && depth.isPresent(), "--max-length and --depth exclude each other");
+    requireAtLeast("--max-length", maxLength.orElse(1), 1);
     requireAtLeast("--depth", depth.orElse(2), 2);
     requireAtLeast("--runs", behaviours.orElse(1L), 1);
   }
@@ -234,7 +242,9 @@ final class CheckSearchOptions {
     try {
       Optional<Map<String, Double>> swarmWeights =
           isUniform() ? Optional.empty() : Optional.of(weightsByAction());
-      return request.simulation(used, depth, behaviours, swarmWeights, coverage).build();
+      Optional<Integer> states =
+          maxLength.map(steps -> Math.clamp(steps + 1L, 0, Integer.MAX_VALUE)).or(() -> depth);
+      return request.simulation(used, states, behaviours, swarmWeights, coverage).build();
     } catch (IllegalArgumentException e) {
       throw InputException.from(e);
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.check;
 
+import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.option.WorkerCount;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.tlc.Engine;
@@ -67,7 +68,10 @@ public final class PlainCheck {
         return false;
       }
     }
-    return check.specOptions.spec.isPresent();
+    // A module beside a models.json may stand for its protocol.
+    return check.specOptions.spec.isPresent()
+        && (check.specOptions.config.isPresent()
+            || !SpecOptions.isInProtocolFolder(check.specOptions.spec.get()));
   }
 
   private static boolean set(CheckCommand check, String name, String value) {

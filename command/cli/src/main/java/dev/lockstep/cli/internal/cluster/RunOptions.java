@@ -71,7 +71,7 @@ abstract class RunOptions {
 
   @Option(
       names = "--seed",
-      paramLabel = "N",
+      paramLabel = "S",
       description =
           "The seed of faults and requests (default: random). It does not control the clocks of the"
               + " nodes, so a run is not exactly reproducible.")

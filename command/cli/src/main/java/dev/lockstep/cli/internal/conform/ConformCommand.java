@@ -82,7 +82,10 @@ public final class ConformCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
 
-  @Parameters(index = "0", paramLabel = "PROTOCOL", description = "A protocol of the catalog.")
+  @Parameters(
+      index = "0",
+      paramLabel = "PROTOCOL",
+      description = "A protocol of the catalog, or its .tla file.")
   String protocol = "";
 
   @Option(
@@ -158,7 +161,11 @@ public final class ConformCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     InputException.of("there is no code of " + chosen.name() + " to compare")
-                        .hint("These protocols have code: " + protocolsWithCode() + "."));
+                        .hint(
+                            "These protocols have code: "
+                                + protocolsWithCode()
+                                + ".\n  `lockstep drive %s -- COMMAND` compares your own code with the spec."
+                                    .formatted(chosen.name())));
     rejectIf(step && replay.isEmpty(), "--step requires --replay");
     if (step) {
       output.phases().end();

@@ -73,10 +73,10 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     footer = {
       "  lockstep drive --new python My.tla",
-      "  lockstep drive two-phase-commit --model small -- python3 drive.py",
-      "  lockstep drive two-phase-commit --report bug.html --open -- python3 drive.py",
-      "  lockstep drive two-phase-commit --scenario bug.ndjson -- python3 drive.py",
-      "  lockstep drive two-phase-commit --replay bug.ndjson --step -- python3 drive.py"
+      "  lockstep drive My.tla --report bug.html --open -- python3 drive.py",
+      "  lockstep drive My.tla --scenario bug.ndjson -- python3 drive.py",
+      "  lockstep drive My.tla --replay bug.ndjson --step -- python3 drive.py",
+      "  lockstep drive two-phase-commit --model small -- python3 drive.py"
     })
 public final class DriveCommand implements Callable<Integer> {
 

@@ -52,9 +52,9 @@ import picocli.CommandLine.Parameters;
     },
     sortOptions = false,
     footer = {
+      "  lockstep paths My.tla --out paths.ndjson",
       "  lockstep paths two-phase-commit --model small --out paths.ndjson",
-      "  lockstep paths lamport-clock --cover states --max-length 20",
-      "  lockstep paths My.tla --config My.cfg --out paths.ndjson"
+      "  lockstep paths lamport-clock --cover states --max-length 20"
     })
 public final class PathsCommand implements Callable<Integer> {
 

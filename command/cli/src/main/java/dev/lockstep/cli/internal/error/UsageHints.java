@@ -27,17 +27,21 @@ public final class UsageHints {
 
   private static final List<Suggestion> SUGGESTIONS =
       List.of(
-          new Suggestion("Which protocols are there?", "lockstep list"),
-          new Suggestion("Is the design correct?", "lockstep check 2pc"),
-          new Suggestion("Does the code match the spec?", "lockstep conform 2pc"),
-          new Suggestion("Does my own code follow it?", "lockstep drive 2pc -- COMMAND"),
-          new Suggestion("Did this run follow it?", "lockstep validate 2pc run.ndjson"),
+          new Suggestion("Is my design correct?", "lockstep check My.tla"),
+          new Suggestion("Is it safe at every size?", "lockstep prove MyProof.tla"),
+          new Suggestion("Would checks notice a mistake?", "lockstep mutants My.tla"),
+          new Suggestion("Does my code follow the spec?", "lockstep drive My.tla -- COMMAND"),
+          new Suggestion("Did this run follow it?", "lockstep validate My.tla run.ndjson"),
           new Suggestion("Were the replies consistent?", "lockstep history --model queue run.edn"),
-          new Suggestion(
-              "What does a run look like?", "lockstep scenario 2pc, lockstep simulate raft"),
-          new Suggestion("Would checks notice a mistake?", "lockstep mutants 2pc"),
-          new Suggestion("Does it pass all checks?", "lockstep verify 2pc"),
-          new Suggestion("Is it safe at every size?", "lockstep prove 2pc"));
+          new Suggestion("Which protocols are there?", "lockstep list"),
+          new Suggestion("How does a protocol work?", "lockstep explore raft --open"),
+          new Suggestion("Does its code match its spec?", "lockstep conform 2pc"),
+          new Suggestion("What does a run look like?", "lockstep simulate raft --show"));
+
+  /** The hint for a module that the user may have meant as a protocol. */
+  public static final String PROTOCOL_FOLDER =
+      "A module means a protocol if a models.json beside it names it, and LOCKSTEP_SPECS names"
+          + " the folder two levels up.";
 
   private UsageHints() {}
 
@@ -75,15 +79,22 @@ public final class UsageHints {
   public static InputException unknownName(UnknownNameException failure, String hint) {
     String name = failure.name();
     return name.endsWith(".tla")
-        ? InputException.of("'" + name + "' is not a name of the catalog").hint(ownSpec(name))
+        ? needsProtocol(name)
         : InputException.of(String.valueOf(failure.getMessage())).hint(hint);
   }
 
-  /** Returns the hint for a user who gave a spec to a verb that takes only protocols. */
+  /** Returns the error for a spec that was given to a verb that takes only protocols. */
+  public static InputException needsProtocol(String file) {
+    return InputException.of(
+            "this verb needs the Java code or the models.json of a protocol, and not only " + file)
+        .hint(ownSpec(file) + "\n  " + PROTOCOL_FOLDER);
+  }
+
+  /** Returns the hint for a user who gave a spec where a protocol is needed. */
   public static String ownSpec(String file) {
     return """
-    This verb needs a protocol of the catalog. For a spec of your own:
-      `lockstep check %1$s` checks all states,
+    With a spec alone, use one of these commands:
+      `lockstep check %1$s` checks all states, and counts them,
       `lockstep check --simulate %1$s` checks random runs,
       `lockstep explore %1$s` plays it step by step, and
       `lockstep drive %1$s -- COMMAND` compares your code with it.\

@@ -93,7 +93,7 @@ public final class ExploreCommand implements Callable<Integer> {
   @Mixin SpecOptions own = new SpecOptions();
 
   @Option(
-      names = "--steps",
+      names = {"--start", "--steps"},
       paramLabel = "STEPS",
       description =
           "Start after these steps. Give a link to a state, or its part after the last /.")
@@ -119,7 +119,7 @@ public final class ExploreCommand implements Callable<Integer> {
     rejectIf(timeoutSeconds < 1, "--step-timeout must be at least 1");
     Optional<String> path = steps.map(text -> text.substring(text.lastIndexOf('/') + 1));
     if (path.isPresent() && !ExploreServer.isPath(path.get())) {
-      throw InputException.of("--steps is neither a link to a state nor a list of steps")
+      throw InputException.of("--start is neither a link to a state nor a list of steps")
           .hint("The button \"Link\" of a playground gives such a link.");
     }
     Duration timeout = Duration.ofSeconds(timeoutSeconds);

@@ -70,10 +70,10 @@ import picocli.CommandLine.Parameters;
     },
     sortOptions = false,
     footer = {
+      "  lockstep mutants My.tla --strict",
       "  lockstep mutants lamport-clock",
       "  lockstep mutants two-phase-commit --operator drop-guard,weaken-quorum",
-      "  lockstep mutants two-phase-commit --mutant TMCommit-drop-guard-2 --out wrong",
-      "  lockstep mutants My.tla --config My.cfg --strict"
+      "  lockstep mutants two-phase-commit --mutant TMCommit-drop-guard-2 --out wrong"
     })
 public final class MutantsCommand implements Callable<Integer> {
 
@@ -152,11 +152,11 @@ public final class MutantsCommand implements Callable<Integer> {
 
   @Option(
       names = "--budget-seconds",
-      paramLabel = "SECONDS",
+      paramLabel = "N",
       description =
-          "How long a mutant may be checked in one model (default: ${DEFAULT-VALUE}). After this"
-              + " time, the mutant is inconclusive, and counts neither as killed nor as a"
-              + " survivor.")
+          "For how many seconds a mutant may be checked in one model (default: ${DEFAULT-VALUE})."
+              + " After this time, the mutant is inconclusive, and counts neither as killed nor as"
+              + " a survivor.")
   long timeout = MutationRunner.DEFAULT_TIMEOUT_SECONDS;
 
   @Option(

@@ -3,14 +3,22 @@ package dev.lockstep.cli.internal.option;
 import static dev.lockstep.cli.internal.option.OptionChecks.rejectIf;
 
 import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.error.UsageHints;
 import dev.lockstep.scaffold.internal.ConfigTemplate;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** The options that select a user's own spec instead of a protocol of the catalog. */
 public final class SpecOptions {
@@ -37,6 +45,44 @@ public final class SpecOptions {
           "An additional directory or jar with modules or Java operators. May be repeated.")
   public List<Path> path = List.of();
 
+  /** Returns whether a module exists, and is beside a {@code models.json}. */
+  public static boolean isInProtocolFolder(Path module) {
+    return Files.exists(module.resolveSibling("models.json")) && Files.isRegularFile(module);
+  }
+
+  /**
+   * Rejects a protocol beside the spec, and each option that needs a protocol.
+   *
+   * @param supported the verb's own options that work with a spec alone
+   */
+  public void rejectProtocolArguments(CommandSpec verb, String... supported) throws InputException {
+    ParseResult parsed = verb.commandLine().getParseResult();
+    rejectIf(
+        parsed.matchedPositionals().stream().anyMatch(arg -> arg.paramLabel().equals("PROTOCOL")),
+        "a PROTOCOL and --spec exclude each other");
+    Set<String> allowed =
+        new HashSet<>(
+            Set.of("--spec", "--config", "--path", "--format", "--color", "--debug", "--tlc"));
+    allowed.addAll(List.of(supported));
+    for (OptionSpec option : parsed.matchedOptions()) {
+      String name = UsageHints.mainName(option);
+      if (!allowed.contains(name)) {
+        throw InputException.of(name + " needs a protocol of the catalog")
+            .hint(UsageHints.ownSpec(toArguments()));
+      }
+    }
+  }
+
+  /** Returns these options as shell words, for a command that is suggested to the user. */
+  public String toArguments() {
+    List<String> words = new ArrayList<>(List.of(spec.orElseThrow().toString()));
+    config.ifPresent(file -> words.addAll(List.of("--config", file.toString())));
+    path.forEach(folder -> words.addAll(List.of("--path", folder.toString())));
+    return words.stream()
+        .map(word -> word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" "));
+  }
+
   public boolean isGiven() {
     return spec.isPresent();
   }
@@ -62,7 +108,8 @@ public final class SpecOptions {
           .hint(
               "A configuration gives the constants and names Init and Next, or Spec. For example:\n"
                   + "      "
-                  + String.join("\n      ", ConfigTemplate.of(module)));
+                  + String.join("\n      ", ConfigTemplate.of(module))
+                  + (isInProtocolFolder(module) ? "\n  " + UsageHints.PROTOCOL_FOLDER : ""));
     }
     return Optional.of(SpecSource.ofFiles(module, configuration, path));
   }
@@ -96,7 +143,7 @@ public final class SpecOptions {
   /**
    * Returns the default configuration of a module: the {@code .cfg} file with the same base name.
    */
-  private static Path defaultConfig(Path module) {
+  public static Path defaultConfig(Path module) {
     String name = String.valueOf(module.getFileName());
     String base = name.endsWith(".tla") ? name.substring(0, name.length() - 4) : name;
     return module.resolveSibling(base + ".cfg");

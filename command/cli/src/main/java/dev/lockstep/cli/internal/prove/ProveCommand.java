@@ -69,10 +69,10 @@ import picocli.CommandLine.Parameters;
           + " Lockstep or the solver has a bug, and the exit code is 70."
     },
     footer = {
-      "  lockstep prove two-phase-commit",
       "  lockstep prove MyProof.tla",
       "  lockstep prove My.tla --invariant Safety --infer",
       "  lockstep prove My.tla --invariant Inv",
+      "  lockstep prove two-phase-commit",
       "  lockstep prove paxos --emit obligations"
     })
 public final class ProveCommand implements Callable<Integer> {

@@ -72,7 +72,10 @@ public final class ScenarioCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
 
-  @Parameters(index = "0", paramLabel = "PROTOCOL", description = "A protocol of the catalog.")
+  @Parameters(
+      index = "0",
+      paramLabel = "PROTOCOL",
+      description = "A protocol of the catalog, or its .tla file.")
   String protocol = "";
 
   @Parameters(
@@ -99,7 +102,8 @@ public final class ScenarioCommand implements Callable<Integer> {
     protocol = known.name();
     SortedMap<String, String> scenarios = catalog.scenarios(known);
     if (Bindings.of(known.name()).isEmpty()) {
-      throw InputException.of(known.name() + " has no code to play a scenario with");
+      throw InputException.of(known.name() + " has no code to play a scenario with")
+          .hint("`lockstep explore " + protocol + "` plays its spec.");
     }
     if (play) {
       return play(catalog, known, scenarios);

@@ -7,9 +7,11 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.cli.internal.check.CheckCommand;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.ProgramName;
 import dev.lockstep.cli.internal.error.UsageHints;
+import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.option.StrictOption;
 import dev.lockstep.cli.internal.option.WorkerCount;
 import dev.lockstep.cli.internal.output.CommandOutput;
@@ -54,6 +56,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -64,6 +67,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "simulate",
     header = "Simulate runs of a protocol with faults, reproducible from a seed.",
+    customSynopsis = {
+      "lockstep simulate [OPTIONS] PROTOCOL",
+      "lockstep simulate [OPTIONS] FILE.tla [--config FILE]"
+    },
     description = {
       "This runs the code of a protocol in virtual time. The simulated network delays, reorders,"
           + " loses and duplicates messages, and has partitions. The simulated machines pause,"
@@ -71,9 +78,12 @@ import picocli.CommandLine.Parameters;
           + " same runs and identical output files.",
       "Properties of the spec are checked after every step, and the result lists them. Faults stop"
           + " after ten seconds of virtual time, and then the protocol must reach its goal. With"
-          + " --out, the log of every run is written to a file that `lockstep validate` can read."
+          + " --out, the log of every run is written to a file that `lockstep validate` can read.",
+      "With FILE.tla, this checks random behaviours of your spec, as `lockstep check --simulate`"
+          + " does. Only --seed, --runs, --max-length, --workers and --strict apply."
     },
     footer = {
+      "  lockstep simulate My.tla --seed 42                             runs of your spec",
       "  lockstep simulate two-phase-commit --runs 10000",
       "  lockstep simulate two-phase-commit --seed 42 --show            draw one run as a diagram",
       "  lockstep simulate two-phase-commit --seed 42 --runs 20 --out runs",
@@ -90,8 +100,16 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Mixin CommandOutput output;
 
-  @Parameters(index = "0", paramLabel = "PROTOCOL", description = "A protocol of the catalog.")
+  @picocli.CommandLine.Spec CommandSpec verb;
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "PROTOCOL",
+      description = "A protocol of the catalog, or your .tla file.")
   String protocol = "";
+
+  @Mixin SpecOptions own = new SpecOptions();
 
   @Option(
       names = "--seed",
@@ -168,6 +186,12 @@ public final class SimulateCommand implements Callable<Integer> {
   @Nullable Long steps;
 
   @Option(
+      names = "--max-length",
+      paramLabel = "N",
+      description = "With FILE.tla, the maximum number of steps in a behaviour (default: 199).")
+  Optional<Integer> maxLength = Optional.empty();
+
+  @Option(
       names = "--budget-steps",
       paramLabel = "N",
       description =
@@ -190,6 +214,18 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (own.sourceInsteadOf(Optional.of(protocol).filter(name -> !name.isEmpty())).isPresent()) {
+      own.rejectProtocolArguments(
+          verb, "--seed", "--runs", "--max-length", "--workers", "--strict");
+      long usedSeed = seed();
+      if (seed == null) {
+        output.progressNote("simulating with --seed " + usedSeed);
+      }
+      return CheckCommand.of(output, own, strictness, jobs)
+          .simulating(usedSeed, runs, maxLength)
+          .call();
+    }
+    rejectIf(maxLength.isPresent(), "--max-length is for a spec; for a PROTOCOL, use --steps");
     Protocol known = Catalog.load().protocol(protocol);
     protocol = known.name();
     rejectIf(runs < 1, "--runs must be at least 1");
@@ -206,7 +242,10 @@ public final class SimulateCommand implements Callable<Integer> {
     if (subject.isEmpty()) {
       throw InputException.of(known.name() + " cannot be simulated yet")
           .hint(
-              "These protocols can be simulated: " + String.join(", ", Subjects.protocols()) + ".");
+              "These protocols can be simulated: "
+                  + String.join(", ", Subjects.protocols())
+                  + ".\n  To simulate only the spec, use `lockstep check %s --model NAME --simulate`."
+                      .formatted(protocol));
     }
     Subject<?> chosen = variant == null ? subject.get() : variant(variant);
     if (out != null) {

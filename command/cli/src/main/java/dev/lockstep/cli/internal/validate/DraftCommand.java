@@ -44,8 +44,8 @@ import picocli.CommandLine.Parameters;
     },
     sortOptions = false,
     footer = {
-      "  lockstep draft raft-wire messages.jsonl --out my.json",
-      "  lockstep draft My.tla run.ndjson --out my.json"
+      "  lockstep draft My.tla run.ndjson --out my.json",
+      "  lockstep draft raft-wire messages.jsonl --out my.json"
     })
 public final class DraftCommand implements Callable<Integer> {
 

@@ -65,13 +65,13 @@ import picocli.CommandLine.Parameters;
     },
     sortOptions = false,
     footer = {
+      "  lockstep validate My.tla --mapping my.json run.ndjson",
+      "  lockstep validate My.tla runs/ --junit junit.xml --report runs.html",
+      "  lockstep validate My.tla run.ndjson --report run.html --open",
+      "  lockstep validate My.tla --merge tm.ndjson rm1.ndjson rm2.ndjson",
+      "  lockstep validate My.tla --input-format inria logs/",
       "  lockstep validate two-phase-commit run.ndjson",
-      "  lockstep validate two-phase-commit runs/ --junit junit.xml --report runs.html",
-      "  lockstep validate two-phase-commit run.ndjson --report run.html --open",
-      "  lockstep validate two-phase-commit 'logs/**.ndjson'",
-      "  lockstep validate two-phase-commit --merge tm.ndjson rm1.ndjson rm2.ndjson",
-      "  lockstep validate My.tla --config My.cfg --mapping my.json run.ndjson",
-      "  lockstep validate My.tla --config My.cfg --input-format inria logs/"
+      "  lockstep validate two-phase-commit 'logs/**.ndjson'"
     })
 public final class ValidateCommand implements Callable<Integer> {
 

@@ -46,8 +46,8 @@ import picocli.CommandLine.Parameters;
     },
     sortOptions = false,
     footer = {
-      "  lockstep watch two-phase-commit run.ndjson",
-      "  my-system | lockstep watch --spec My.tla --config My.cfg --mapping my.json -"
+      "  my-system | lockstep watch My.tla --mapping my.json -",
+      "  lockstep watch two-phase-commit run.ndjson"
     })
 public final class WatchCommand implements Callable<Integer> {
 

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.warm;
 
+import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Tlc;
@@ -111,10 +112,15 @@ final class AdmissionCheck {
                 words.stream().filter(word -> word.endsWith(".tla") && !word.startsWith("-")))
             .distinct()
             .toList();
-    if (specs.isEmpty() && !environment.getOrDefault("LOCKSTEP_SPECS", "").isEmpty()) {
-      return Optional.of("its spec may be from LOCKSTEP_SPECS");
-    }
     try {
+      // A protocol can also use the modules of other folders, which are not searched here.
+      boolean mayBeProtocol =
+          specs.isEmpty()
+              || (values(words, "--config").isEmpty()
+                  && specs.stream().map(Path::of).anyMatch(SpecOptions::isInProtocolFolder));
+      if (mayBeProtocol && !environment.getOrDefault("LOCKSTEP_SPECS", "").isEmpty()) {
+        return Optional.of("its spec may be from LOCKSTEP_SPECS");
+      }
       for (String spec : specs) {
         Optional<String> found = processDependency(Path.of(spec).toAbsolutePath());
         if (found.isPresent()) {

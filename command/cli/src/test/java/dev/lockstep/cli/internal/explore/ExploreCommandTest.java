@@ -115,7 +115,7 @@ final class ExploreCommandTest {
     CommandRun.of("explore", "--model=three").assertBadInput().contains("a PROTOCOL is needed");
     CommandRun.of("explore", "raft", "--exercise=x").assertBadInput().contains("commits-old-term");
     CommandRun.of("explore", "raft", "--playground=x").assertBadInput().contains("no playground");
-    CommandRun.of("explore", "raft", "--steps=<b>").assertBadInput().contains("--steps");
+    CommandRun.of("explore", "raft", "--start=<b>").assertBadInput().contains("--start");
     CommandRun.of("explore", "raft", "--port=70000").assertBadInput().contains("--port");
     CommandRun.of("explore", "raft", "--model=three", "--exercise=x")
         .assertBadInput()

@@ -59,8 +59,8 @@ public final class PageTemplate {
   }
 
   /**
-   * Returns a page for a server that has no other pages. The server must send the {@link #assets}
-   * and a Content Security Policy.
+   * Returns a page that has no links to other pages. It needs the {@link #assets}. A server must
+   * send a Content Security Policy with it.
    */
   public static String standalone(String title, String body) {
     String bar = "<span class=\"brand alone\">Lockstep</span>";

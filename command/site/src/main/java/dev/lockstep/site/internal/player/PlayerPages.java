@@ -5,10 +5,14 @@ import dev.lockstep.site.internal.article.Article;
 import dev.lockstep.site.internal.article.Article.Section;
 import dev.lockstep.site.internal.html.Html;
 import dev.lockstep.site.internal.html.PageTemplate;
+import dev.lockstep.site.internal.html.SourcePage;
 import dev.lockstep.site.internal.playground.GraphFiles;
 import dev.lockstep.site.internal.project.PageFile;
 import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.site.internal.project.RelativeLinks;
+import dev.lockstep.tlc.SpecSource;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +31,9 @@ public record PlayerPages(Protocol protocol, PageFile page, boolean isLive) {
 
   /** The name of the page that shows a protocol's playgrounds and exercises at full width. */
   public static final String NAME = "play.html";
+
+  /** The name of the stored graph that the page of a user's spec loads. */
+  public static final String GRAPH = "graph.js";
 
   private static final String SECTION_ID = "try-it-yourself";
   private static final String SECTION_TITLE = "Try it yourself";
@@ -109,6 +116,29 @@ public record PlayerPages(Protocol protocol, PageFile page, boolean isLive) {
         %s\
         """
             .formatted(includes(NAME), Html.escape(title), NEEDS_SCRIPTS));
+  }
+
+  /** Returns the static page of a user's spec, with the command that goes beyond its graph. */
+  public static String ofSpec(SpecSource source, String command) throws IOException {
+    String file = source.module() + ".tla";
+    String text = SpecSource.text(source.directories().getFirst().resolve(file));
+    String attributes =
+        "data-name=\"model\" data-graph=\"%s\" data-command=\"%s\""
+            .formatted(GRAPH, Html.escape(command));
+    return PageTemplate.standalone(
+        source.module(),
+        """
+        %s<h1 class="play-title">%s</h1>
+        <nav class="play-games" aria-label="Models">%s</nav>
+        <div class="playground" data-place="page"></div>
+        %s%s\
+        """
+            .formatted(
+                includes(NAME),
+                Html.escape(source.module()),
+                gameLink("model", attributes, Path.of(source.configName()).toFile().getName()),
+                NEEDS_SCRIPTS,
+                SourcePage.body(file, text, "")));
   }
 
   private String section(PageFile.Playground playground) {

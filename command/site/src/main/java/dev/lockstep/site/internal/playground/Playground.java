@@ -159,6 +159,17 @@ public final class Playground implements AutoCloseable {
             title, bounds, diagram, Optional.empty(), Set.of(), name -> true, Mode.BOUNDED));
   }
 
+  /** Opens a user's spec within its constraints. */
+  public static Playground ofUsersModel(SpecSource source) throws SpecException, IOException {
+    Playground playground =
+        openAsConfigured("", source, Optional.empty(), name -> true, Mode.USERS_MODEL);
+    if (playground.initial.isEmpty()) {
+      playground.close();
+      throw new PageFileException("the spec has no initial state; check Init and the constants");
+    }
+    return playground;
+  }
+
   /** Opens a playground in which the replacements of the configuration are not bounds. */
   static Playground openAsConfigured(
       String bounds,

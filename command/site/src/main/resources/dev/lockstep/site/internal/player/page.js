@@ -36,7 +36,7 @@ async function storedPlayer(game, moved) {
   const fragment = (path) => `${game.name}/${pathText(path)}`;
   return new Player(source, {
     linkTo: (path) => addressOf("play.html", fragment(path)),
-    commandFor: (path) => `${game.command} --steps ${pathText(path)}`,
+    commandFor: (path) => `${game.command} --start ${pathText(path)}`,
     moved: (path) => moved(fragment(path)),
   });
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which playground {@code lockstep explore PROTOCOL --steps STEPS} opens. */
+/** Tests which playground {@code lockstep explore PROTOCOL --start STEPS} opens. */
 @Tag("ci")
 final class ExplorationTest {
 
