@@ -37,7 +37,9 @@ final class ModelVersions {
       if (!isAboutCheckpoint(e, request)) {
         throw e;
       }
-      return searchEarlier(subject, request, searcher).orElseThrow(() -> e);
+      return searchEarlier(subject, request, searcher)
+          .orElseThrow(() -> e)
+          .withWarning(CheckCode.RELEASED_SPECS.with(WARNING), request.strict());
     }
   }
 
@@ -55,10 +57,7 @@ final class ModelVersions {
       return resumed;
     }
     try (ReleasedCatalog catalog = new ReleasedCatalog()) {
-      return searchFirstMatch(released(subject, catalog), request, searcher)
-          .map(
-              search ->
-                  search.withWarning(CheckCode.RELEASED_SPECS.with(WARNING), request.strict()));
+      return searchFirstMatch(released(subject, catalog), request, searcher);
     } catch (IOException e) {
       throw new UncheckedIOException("the specs of the earlier release cannot be unpacked", e);
     }

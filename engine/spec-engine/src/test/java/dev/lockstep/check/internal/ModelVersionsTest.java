@@ -61,6 +61,20 @@ class ModelVersionsTest {
     }
   }
 
+  @Test
+  void a_checkpoint_without_the_auxiliary_invariants_resumes_with_a_warning() throws Exception {
+    Protocol raft = Catalog.load().protocol("raft");
+    Model model = raft.model("long");
+    try (SpecFiles files = Catalog.load().extract(raft)) {
+      ModelChecks.run(files.model(model), briefSearch(/* recover= */ false));
+
+      CheckResult result =
+          ModelChecks.run(CheckSubject.of(files, model), briefSearch(/* recover= */ true));
+
+      assertThat(result.assessment().warnings()).anyMatch(one -> one.is(CheckCode.RELEASED_SPECS));
+    }
+  }
+
   private CheckRequest briefSearch(boolean recover) throws SpecException {
     return CheckRequest.builder()
         .options(
