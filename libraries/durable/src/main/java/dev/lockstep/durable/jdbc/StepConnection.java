@@ -7,10 +7,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
-import java.sql.Statement;
-import java.util.Deque;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +23,6 @@ final class StepConnection implements InvocationHandler {
 
   private final Connection connection;
   private final RollbackWatch watch;
-
-  /**
-   * The action's open statements on SQLite, where one that stays open would block the commit or
-   * keep an old snapshot.
-   */
-  private final Deque<Statement> statements = new ConcurrentLinkedDeque<>();
-
   private final boolean isSqlite;
 
   /** The call with which the action tried to end its transaction, or null if there was none. */
@@ -56,17 +46,7 @@ final class StepConnection implements InvocationHandler {
         (Connection)
             Proxy.newProxyInstance(
                 StepConnection.class.getClassLoader(), new Class<?>[] {Connection.class}, own);
-    T result =
-        borrowed.runAction(
-            () -> {
-              try {
-                return own.watch.run(() -> action.run(given));
-              } finally {
-                for (Statement statement : own.statements) {
-                  statement.close();
-                }
-              }
-            });
+    T result = borrowed.runAction(() -> own.watch.run(() -> action.run(given)));
     if (own.forbiddenCall != null) {
       throw own.refusal();
     }
@@ -111,13 +91,6 @@ final class StepConnection implements InvocationHandler {
     if (isSqlite && name.equals("unwrap") && Connection.class.equals(first)) {
       return proxy;
     }
-    Object result = watch.invoke(connection, method, arguments, (Connection) proxy);
-    if (isSqlite && result instanceof Statement statement) {
-      while (!statements.isEmpty() && statements.getLast().isClosed()) {
-        statements.removeLast();
-      }
-      statements.add(statement);
-    }
-    return result;
+    return watch.invoke(method, arguments, (Connection) proxy);
   }
 }

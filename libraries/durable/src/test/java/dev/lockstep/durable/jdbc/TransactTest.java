@@ -10,11 +10,14 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import dev.lockstep.durable.jdbc.internal.connection.SqlDialect;
 import dev.lockstep.waiting.Waiting;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,7 +152,16 @@ class TransactTest extends OnEachDatabase {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"COMMIT", " rollback;", "END", "SELECT 1; /* why */ COMMIT; SELECT 2"})
+  @ValueSource(
+      strings = {
+        "COMMIT",
+        " rollback;",
+        "END",
+        "SELECT 1; /* why */ COMMIT; SELECT 2",
+        "-- why\nCOMMIT",
+        "SELECT 1; END",
+        "ROLLBACK; INSERT INTO seen VALUES (2)"
+      })
   void an_action_cannot_end_its_transaction_in_sql(String sql) {
     fixture.execute("CREATE TABLE seen (id INT)");
     Handle<String> handle =
@@ -223,6 +235,82 @@ class TransactTest extends OnEachDatabase {
 
     assertThat(step.start(fixture, action).get(TIMEOUT)).isEqualTo("booked");
     assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"script", "batch", "prepared"})
+  void a_data_definition_may_be_sent_together_with_later_changes(String how)
+      throws InterruptedException {
+    fixture.execute("CREATE TABLE seen (id INT)");
+    String create = "CREATE TABLE IF NOT EXISTS more (id INT)";
+    String insert = "INSERT INTO seen VALUES (1)";
+    InTransaction<String> action =
+        connection -> {
+          execute(connection, "WITH old AS (SELECT id FROM seen) SELECT * FROM old");
+          try (var statement = connection.createStatement();
+              var first = connection.prepareStatement(create);
+              var second = connection.prepareStatement(insert)) {
+            switch (how) {
+              case "script" -> statement.executeUpdate(create + "; " + insert);
+              case "batch" -> {
+                statement.addBatch(create);
+                statement.addBatch(insert);
+                statement.executeBatch();
+              }
+              default -> {
+                first.execute();
+                second.execute();
+              }
+            }
+          }
+          if (step.attempts.get() == 1) {
+            throw new SQLException("a conflict", "40001");
+          }
+          return "booked";
+        };
+
+    assertThat(step.start(fixture, action).get(TIMEOUT)).isEqualTo("booked");
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("1");
+  }
+
+  @Test
+  void a_script_may_contain_the_body_of_a_trigger_or_a_procedure() throws InterruptedException {
+    fixture.execute("CREATE TABLE seen (id INT)");
+    String definition =
+        switch (database) {
+          case SQLITE -> "CREATE TRIGGER [a; end;] AFTER INSERT ON seen BEGIN SELECT 1; END";
+          case H2 -> "CREATE DOMAIN d AS VARCHAR DEFAULT $$; commit;$$ /* /* */ ; commit; */";
+          case POSTGRESQL ->
+              "CREATE PROCEDURE p(t TEXT = E'\\'; commit;') LANGUAGE plpgsql"
+                  + " AS $b$ BEGIN NULL; COMMIT; END; $b$ /* /* */ ; commit; */";
+        };
+    InTransaction<String> action =
+        connection -> {
+          try (var statement = connection.createStatement()) {
+            statement.executeUpdate(definition + "; INSERT INTO seen VALUES (1)");
+          }
+          return "booked";
+        };
+
+    assertThat(step.start(fixture, action).get(TIMEOUT)).isEqualTo("booked");
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("1");
+  }
+
+  @Test
+  void metadata_that_an_action_leaves_open_is_closed_on_sqlite() throws Exception {
+    AtomicReference<ResultSet> left = new AtomicReference<>();
+    InTransaction<String> action =
+        connection -> {
+          ResultSet tables = connection.getMetaData().getTables(null, null, "%", null);
+          left.set(tables);
+          return "" + tables.next();
+        };
+
+    assertThat(step.start(fixture, action).get(TIMEOUT)).isEqualTo("true");
+    if (database == Database.SQLITE) {
+      // Its snapshot would make all writes on that connection fail once another one has written.
+      assertThat(Objects.requireNonNull(left.get()).isClosed()).isTrue();
+    }
   }
 
   @Test

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 
 /** Tests transactional steps that use the driver's own connection, or send scripts. */
 @OnEachDatabase.On(Database.POSTGRESQL)
@@ -57,6 +60,30 @@ class UnwrappedConnectionTest extends OnEachDatabase {
     step.assertFailsOnce(
         start("COMMIT; DO $$ BEGIN RAISE serialization_failure; END $$"),
         "transaction ended during the action");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_unfinished_copy_fails_the_step(boolean actionThrows) {
+    fixture.execute("CREATE TABLE seen (id INT)");
+    InTransaction<String> action =
+        connection -> {
+          var copy =
+              connection.unwrap(PGConnection.class).getCopyAPI().copyIn("COPY seen FROM STDIN");
+          copy.writeToCopy(new byte[] {'1', '\n'}, 0, 2);
+          if (actionThrows) {
+            throw new IllegalArgumentException("a bad row");
+          }
+          return "done";
+        };
+    step.assertFailsOnce(step.start(fixture, action), actionThrows ? "a bad row" : "Call endCopy");
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SET LOCAL ROLE pg_monitor", "SET TRANSACTION READ ONLY"})
+  void a_setting_that_prevents_the_recording_fails_the_step(String sql) {
+    step.assertFailsOnce(start(sql), "unable to record the step");
   }
 
   @Test

@@ -133,7 +133,7 @@ public final class BorrowedConnection implements AutoCloseable {
     this.limitMillis = limitMillis;
     this.lender = lender;
     this.sqlite = sqlite;
-    this.mark = new TransactionMark(connection, setup.dialect());
+    this.mark = new TransactionMark(connection, setup);
   }
 
   /**

@@ -57,7 +57,9 @@ final class CallerTransactions {
       }
       return connection;
     }
-    return examineAndClose(connection) == Owner.NOBODY ? connect() : inNewThread(this::connect);
+    return examineAndClose(connection) == Owner.NOBODY
+        ? connect()
+        : inNewThread("borrows a connection", this::connect);
   }
 
   /**
@@ -119,7 +121,7 @@ final class CallerTransactions {
   private Owner ownerByExperiment() throws SQLException {
     Defaults usual = defaults;
     if (usual == null) {
-      usual = inNewThread(this::observe);
+      usual = inNewThread("borrows a connection", this::observe);
       defaults = usual;
     }
     if (usual.autoCommit()) {
@@ -191,10 +193,10 @@ final class CallerTransactions {
     }
   }
 
-  private static <T> T inNewThread(Callable<T> work) throws SQLException {
+  static <T> T inNewThread(String name, Callable<T> work) throws SQLException {
     CompletableFuture<T> result = new CompletableFuture<>();
     Thread.ofPlatform()
-        .name("borrows a connection")
+        .name(name)
         .daemon()
         .inheritInheritableThreadLocals(false)
         .start(

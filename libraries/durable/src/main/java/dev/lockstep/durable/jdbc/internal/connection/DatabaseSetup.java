@@ -50,6 +50,11 @@ public record DatabaseSetup(
     };
   }
 
+  /** Returns a name for the table of executions that stays valid if an action selects a schema. */
+  String executionTable() {
+    return (schema == null ? "" : schema + ".") + "durable_execution";
+  }
+
   /** Returns a copy for a database that has turned out to be behind a proxy. */
   DatabaseSetup proxied() {
     return with(schema, /* proxied= */ true, warnings);

@@ -79,6 +79,26 @@ public final class PostgresDriver {
     return List.of(texts);
   }
 
+  /**
+   * Returns whether a COPY is in progress. The driver has no method for this, but it begins each
+   * operation with a wait for the end of a COPY, which fails at once in an interrupted thread.
+   */
+  boolean isCopying(Connection connection) throws SQLException {
+    // The thread is a new one, because an interrupt may close the socket of a virtual thread.
+    return CallerTransactions.inNewThread(
+        "checks for an unfinished COPY",
+        () -> {
+          Thread.currentThread().interrupt();
+          try {
+            // Within a transaction, this call does not use the socket.
+            Object unused = call(notifications, connection, -1);
+            return false;
+          } catch (SQLException e) {
+            return e.getCause() instanceof InterruptedException;
+          }
+        });
+  }
+
   private Object call(Method method, Connection connection, Object... arguments)
       throws SQLException {
     try {

@@ -76,7 +76,7 @@ public enum SqlDialect {
   /** The SQL state for a transaction that may or may not have been committed. */
   static final String OUTCOME_UNKNOWN = "40003";
 
-  private static final String READ_ONLY = "25006";
+  static final String READ_ONLY = "25006";
 
   /**
    * The SQL states for a lack of disk space, memory or connections, and for errors of the operating

@@ -17,16 +17,19 @@ final class TransactionMark {
 
   private static final String MISSING_SETTING = "lockstep.the_action_must_not_commit";
   private static final String NO_SUCH_CURSOR = "34000";
+  private static final String NO_PRIVILEGE = "42501";
 
   private final Connection connection;
   private final SqlDialect dialect;
+  private final DatabaseSetup setup;
 
   /** The id of H2's transaction. It has one because it has locked the row of the execution. */
   private @Nullable String h2Id;
 
-  TransactionMark(Connection connection, SqlDialect dialect) {
+  TransactionMark(Connection connection, DatabaseSetup setup) {
     this.connection = connection;
-    this.dialect = dialect;
+    this.dialect = setup.dialect();
+    this.setup = setup;
   }
 
   /**
@@ -48,19 +51,44 @@ final class TransactionMark {
     }
   }
 
-  /** Removes the mark, or throws if the marked transaction has ended. */
+  /** Removes the mark, or throws if the marked transaction has ended or cannot record the step. */
   void remove() throws SQLException {
-    if (dialect.isH2()) {
-      if (!Objects.equals(h2Id, h2Id())) {
-        throw endedException(null);
+    switch (dialect) {
+      case POSTGRESQL -> removeOnPostgres();
+      case SQLITE -> {
+        try {
+          SqlDialect.execute(connection, "RELEASE lockstep_action");
+        } catch (SQLException e) {
+          throw endedException(e);
+        }
       }
-      return;
+      case H2, OLD_H2 -> {
+        if (!Objects.equals(h2Id, h2Id())) {
+          throw endedException(null);
+        }
+      }
     }
-    boolean isSqlite = dialect == SqlDialect.SQLITE;
+  }
+
+  private void removeOnPostgres() throws SQLException {
     try {
-      SqlDialect.execute(connection, (isSqlite ? "RELEASE" : "CLOSE") + " lockstep_action");
+      // The same lock was granted before the action, so only the action can have made it fail.
+      SqlDialect.execute(
+          connection,
+          "CLOSE lockstep_action; SELECT 1 FROM "
+              + setup.executionTable()
+              + " WHERE FALSE FOR UPDATE");
     } catch (SQLException e) {
-      throw isSqlite || NO_SUCH_CURSOR.equals(e.getSQLState()) ? endedException(e) : e;
+      throw switch (String.valueOf(e.getSQLState())) {
+        case NO_SUCH_CURSOR -> endedException(e);
+        case NO_PRIVILEGE, SqlDialect.READ_ONLY ->
+            new SQLException(
+                "the action has left its transaction unable to record the step. Restore the role"
+                    + " before the action returns, and do not make the transaction read-only",
+                "25000",
+                e);
+        default -> e;
+      };
     }
   }
 
