@@ -2,7 +2,7 @@ package dev.lockstep.cli.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.HeadlessBrowser;
+import dev.lockstep.fixtures.HeadlessBrowser;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;

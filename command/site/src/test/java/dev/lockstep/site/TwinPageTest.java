@@ -2,13 +2,17 @@ package dev.lockstep.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.SpecFiles;
-import dev.lockstep.cli.ShownPage;
 import dev.lockstep.report.internal.twin.TwinPair;
 import dev.lockstep.site.internal.run.CounterexamplePage;
 import dev.lockstep.tlc.ModelChecker;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -21,9 +25,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 class TwinPageTest {
 
-  private static final Catalog CATALOG = Catalog.of(List.of(Path.of("../..", "specs")));
+  private static final Catalog CATALOG = SiteFixtures.projectCatalog();
 
   @TempDir Path directory;
+
+  /** The data of a page: the texts above its runs, and its first run. */
+  private record ShownPage(JsonNode results, JsonNode run) {
+
+    /** Returns the event number, the kind and the title of each mark of the run. */
+    List<String> marks() {
+      List<String> marks = new ArrayList<>();
+      for (JsonNode mark : run.path("marks")) {
+        JsonNode number = run.path("rows").path(mark.path("row").asInt()).path("e");
+        marks.add(number + " " + mark.path("kind").asText() + ": " + mark.path("title").asText());
+      }
+      return marks;
+    }
+  }
 
   private ShownPage page(String protocol, String model) throws Exception {
     Path file = directory.resolve(model + ".html");
@@ -32,7 +50,15 @@ class TwinPageTest {
       assertThat(CounterexamplePage.write(file, files, files.protocol().model(model), options))
           .isPresent();
     }
-    return new ShownPage(file);
+    String html = Files.readString(file);
+    return new ShownPage(data(html, "overview").at("/logs/0/runs"), data(html, "run-0"));
+  }
+
+  private static JsonNode data(String html, String id) throws IOException {
+    String start = "id=\"data-" + id + "\">";
+    assertThat(html).contains(start);
+    int from = html.indexOf(start) + start.length();
+    return new ObjectMapper().readTree(html.substring(from, html.indexOf("</script>", from)));
   }
 
   @Test
@@ -96,7 +122,7 @@ class TwinPageTest {
   void a_probe_reaches_its_state_and_violates_nothing() throws Exception {
     ShownPage page = page("two-phase-commit", "probe-aborted");
 
-    assertThat(page.word()).isEqualTo("reached");
+    assertThat(page.results().at("/0/word").asText()).isEqualTo("reached");
     assertThat(page.marks()).singleElement().asString().startsWith("2 reached");
   }
 }

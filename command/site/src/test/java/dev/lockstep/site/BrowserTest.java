@@ -3,7 +3,7 @@ package dev.lockstep.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.catalog.Catalog;
-import dev.lockstep.cli.HeadlessBrowser;
+import dev.lockstep.fixtures.HeadlessBrowser;
 import dev.lockstep.site.internal.graph.GraphPage;
 import dev.lockstep.site.internal.html.PageTemplate;
 import dev.lockstep.site.internal.project.SiteMap;
