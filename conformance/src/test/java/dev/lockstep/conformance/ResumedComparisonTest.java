@@ -192,6 +192,7 @@ class ResumedComparisonTest {
   }
 
   @Test
+  @Tag("ci")
   void a_checkpoint_that_cannot_be_written_does_not_change_the_verdict() throws Exception {
     Path file = folder.resolve("no").resolve("such").resolve("folder");
     ComparisonOptions options = ComparisonOptions.DEFAULT.withCheckpoint(file);

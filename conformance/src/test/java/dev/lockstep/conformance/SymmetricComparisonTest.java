@@ -70,6 +70,7 @@ class SymmetricComparisonTest {
   }
 
   @Test
+  @Tag("ci")
   void one_world_of_each_symmetry_class_and_a_sample_of_the_others_are_compared() throws Exception {
     ComparisonReport all =
         compare(whole, TwoPhaseCommitBinding.cluster(rm), ComparisonOptions.DEFAULT);

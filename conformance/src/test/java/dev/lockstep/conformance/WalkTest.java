@@ -23,7 +23,7 @@ class WalkTest {
 
   private static final long SEED = Long.getLong("seed", 1);
 
-  @ProtocolTest
+  @ProtocolTest(sampleFrom = Level.CI, from = Level.LONG)
   void the_code_follows_random_behaviours_that_keep_the_properties(String name) throws Exception {
     Catalog catalog = Catalog.load();
     try (SpecFiles files = catalog.extract(catalog.protocol(name))) {

@@ -43,13 +43,14 @@ class MutantsDrivenTest {
       TWO + "\nCONSTANT RMCrash <- NeverOf\nCONSTANT LoseMessage <- NeverOf";
 
   @Test
+  @Tag("ci")
   void the_code_of_lamport_clocks_holds_and_every_mutant_is_found() throws Exception {
     assertThat(missed("lamport-clock", THREE_PROCESSES, "CONSTANT Process = {p1, p2}")).isEmpty();
   }
 
   /** One participant is enough, except for the mutants whose fault needs several. */
   @ProtocolTest(of = "two-phase-commit")
-  @Tag("ci")
+  @Tag("long")
   void the_code_of_two_phase_commit_holds_and_every_mutant_is_found(String protocol)
       throws Exception {
     List<String> missed = missed(protocol, TWO, ONE);

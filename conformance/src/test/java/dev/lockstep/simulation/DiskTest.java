@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,6 +31,7 @@ class DiskTest {
 
   @ParameterizedTest
   @EnumSource(names = {"CRASH", "LOST_WRITE", "TORN_WRITE", "UNSENT"})
+  @Tag("ci")
   void each_crash_point_can_be_injected_alone_and_does_no_harm(Fault point) throws Exception {
     Faults faults = Faults.NONE.withLastMicros(1_000_000).withSync(new Span(0, 2_000));
 
@@ -98,6 +100,7 @@ class DiskTest {
 
   @ParameterizedTest
   @EnumSource(names = "SYNCS", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("ci")
   void an_unreliable_disk_breaks_the_protocol_and_the_spec_rejects_its_log(Disk disk)
       throws Exception {
     Simulation<Message> simulation = new Simulation<>(SUBJECT, Faults.DEFAULT.withDisk(disk));
@@ -117,6 +120,7 @@ class DiskTest {
   }
 
   @Test
+  @Tag("ci")
   void a_reliable_disk_breaks_nothing() throws Exception {
     assertThat(summary(Faults.DEFAULT).violations()).isEmpty();
     assertThat(forbidden(new Simulation<>(SUBJECT, Faults.DEFAULT))).isFalse();

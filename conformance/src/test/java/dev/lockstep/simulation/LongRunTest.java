@@ -50,6 +50,7 @@ class LongRunTest {
   }
 
   @Test
+  @Tag("ci")
   void the_network_drops_messages_that_have_been_received() {
     assertThat(maxInFlight(subject("raft-snapshot"), STEPS)).isLessThan(100);
   }

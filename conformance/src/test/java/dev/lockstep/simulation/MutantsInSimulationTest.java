@@ -36,6 +36,7 @@ class MutantsInSimulationTest {
       List.of("no-answer", "late-vote-throws", "never-asks", "ignores-early-abort");
 
   @ProtocolTest(of = "two-phase-commit")
+  @Tag("ci")
   void simulated_runs_find_every_mutant_that_violates_a_property(String protocol) throws Exception {
     KillMatrix matrix = matrix(protocol, new SimulationLayer(SEED, 500, Long.MAX_VALUE));
 

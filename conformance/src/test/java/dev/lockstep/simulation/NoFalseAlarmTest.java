@@ -2,6 +2,7 @@ package dev.lockstep.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -16,7 +17,7 @@ class NoFalseAlarmTest {
   private static final long SEED = 1;
   private static final long STEPS = 600;
 
-  @ProtocolTest
+  @ProtocolTest(sampleFrom = Level.CI, from = Level.LONG)
   void the_right_code_keeps_the_invariants_of_its_spec_under_all_faults(String protocol) {
     simulate(Subjects.of(protocol, 3).orElseThrow());
     Subjects.variants(protocol, 3).values().forEach(NoFalseAlarmTest::simulate);

@@ -7,6 +7,7 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.session.Guarantee;
 import dev.lockstep.history.session.VersionOrder;
+import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class PromisesTest {
       Clients.inSessions(
           EnumSet.allOf(Guarantee.class), VersionOrder.ANY, (before, step) -> List.of());
 
-  @ProtocolTest
+  @ProtocolTest(sampleFrom = Level.CI, from = Level.LONG)
   void no_history_of_the_right_code_breaks_a_promise(String protocol) throws Exception {
     List<Subject<?>> subjects = new ArrayList<>(Subjects.variants(protocol, NODES).values());
     subjects.add(Subjects.of(protocol, NODES).orElseThrow());

@@ -116,6 +116,7 @@ class SimulationTest {
     "two-phase-commit, 9e4b3d3b42e698d8ae89c2b5471732fd31c1dea4dfae6da711745207fdcb1f6f",
     "lamport-clock, 5abf14123922ee19c457d794f8d27f75097f350723dc99171b0e205ea4550901"
   })
+  @Tag("ci")
   void the_logs_of_a_seed_have_the_same_hash_on_every_machine(String protocol, String hash)
       throws Exception {
     Locale before = Locale.getDefault();

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +62,7 @@ class SpecActionPropertiesTest {
   }
 
   @Test
+  @Tag("ci")
   void refinements_liveness_and_properties_that_assume_no_loss_are_left_out() throws Exception {
     withChangedBinding(
         lease,

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -41,6 +42,7 @@ class SpecInvariantsTest {
   private static final int SAMPLE_INTERVAL = 20;
 
   @ProtocolTest(sampleFrom = Level.CI, from = Level.LONG)
+  @Tag("ci")
   void a_property_in_java_agrees_with_the_invariant_of_its_name_on_simulated_worlds(String protocol)
       throws Exception {
     compare(Subjects.of(protocol, 3).orElseThrow());

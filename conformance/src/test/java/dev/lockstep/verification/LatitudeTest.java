@@ -121,6 +121,7 @@ class LatitudeTest {
 
   /** Extensions inherit the latitude module, so its names must not clash with theirs. */
   @ProtocolTest(from = Level.LONG)
+  @Tag("ci")
   void the_wider_spec_loads_and_gives_logs_of_mutants_the_same_verdict(String name)
       throws Exception {
     Subject<?> subject = Subjects.of(name, 3).orElseThrow();

@@ -48,6 +48,7 @@ class SpecMutantsOnBothEnginesTest {
   private static final String LASSO = "a lasso that violates ";
 
   @ProtocolTest(having = Having.SPEC, from = Level.LONG)
+  @Tag("long")
   void both_engines_give_the_same_result_for_each_mutant(String name, @TempDir Path folder)
       throws Exception {
     Catalog catalog = Catalog.load();

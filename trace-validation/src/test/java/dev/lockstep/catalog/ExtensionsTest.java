@@ -341,6 +341,7 @@ class ExtensionsTest {
   }
 
   @Test
+  @Tag("ci")
   void each_mutation_names_its_module() throws Exception {
     Catalog catalog = fixture();
     Protocol protocol = catalog.protocol("poll");

@@ -48,7 +48,7 @@ class CallValidationTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void thousands_of_small_logs_have_the_verdict_of_brute_force() throws Exception {
     compare(100, 2000);
   }

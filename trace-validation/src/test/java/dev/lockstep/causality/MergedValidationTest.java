@@ -52,6 +52,7 @@ class MergedValidationTest {
   private static final int LENGTH = 8;
 
   @Property(tries = 30, edgeCases = EdgeCasesMode.NONE)
+  @net.jqwik.api.Tag("ci")
   void the_logs_of_the_nodes_of_a_run_are_accepted_in_every_order(@ForAll long seed)
       throws Exception {
     List<List<TraceEvent>> logs = logs(seed, 25);
@@ -66,6 +67,7 @@ class MergedValidationTest {
   }
 
   @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
+  @net.jqwik.api.Tag("ci")
   void a_corrupted_run_stops_where_a_brute_force_search_stops(
       @ForAll long seed, @ForAll Fault fault, @ForAll boolean vague, @ForAll Order order)
       throws Exception {
@@ -216,6 +218,7 @@ class MergedValidationTest {
   }
 
   @Test
+  @Tag("ci")
   void an_exhausted_budget_reports_the_attempt_that_got_furthest() throws Exception {
     try (Spec spec = ChatterSpec.load()) {
       List<List<TraceEvent>> logs = ChatterSpec.logs(spec, new Random(1), 900, 50, true);

@@ -107,6 +107,7 @@ class CrossCheckTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("ci")
   void the_example_logs_have_the_same_verdict(@TempDir Path directory) throws Exception {
     SpecSource source = TestSpec.fourManagersSource();
     try (Spec spec = Spec.load(source)) {
@@ -123,6 +124,7 @@ class CrossCheckTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("ci")
   void constants_that_a_configuration_cannot_express_reach_stock_tlc(@TempDir Path directory)
       throws Exception {
     assertThat(prepared(directory, "a\\b", "say \"hi\"", "", "-1", "é", "x\ny", "\\* c", "TRUE"))

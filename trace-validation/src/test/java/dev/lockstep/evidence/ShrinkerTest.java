@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -155,6 +156,7 @@ class ShrinkerTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("ci")
   void a_shrunk_corrupted_walk_is_minimal(Walk.Detail detail) throws Exception {
     for (Spec spec : List.of(TestSpec.workshop(), TestSpec.twoPhase())) {
       int shrunken = 0;

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -234,6 +235,7 @@ class SlicerTest {
   }
 
   @Test
+  @Tag("ci")
   void the_slice_of_a_walk_is_a_run_by_itself_that_fails_with_the_same_values() throws Exception {
     for (Spec spec : List.of(SPEC, TestSpec.catalogTwoPhase())) {
       SameReason story = SameReason.story(spec);

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +118,7 @@ class FormatsTest {
 
   @Test
   @Timeout(120)
+  @Tag("ci")
   void damaged_examples_give_events_or_an_error_message() throws Exception {
     long seed = Long.getLong("lockstep.fuzz.seed", 7);
     Random random = new Random(seed);

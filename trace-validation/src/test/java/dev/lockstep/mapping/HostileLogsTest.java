@@ -139,6 +139,7 @@ class HostileLogsTest {
 
   @TestFactory
   @Timeout(600)
+  @Tag("ci")
   Stream<DynamicTest> random_and_mutated_bytes_do_no_harm() {
     return Stream.of(
         DynamicTest.dynamicTest(
@@ -248,7 +249,7 @@ class HostileLogsTest {
 
   @TestFactory
   @Timeout(600)
-  @Tag("ci")
+  @Tag("long")
   Stream<DynamicTest> hostile_values_do_no_harm() {
     return hostileValues(3);
   }

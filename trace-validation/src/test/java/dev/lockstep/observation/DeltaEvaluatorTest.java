@@ -18,6 +18,7 @@ import java.util.Set;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,7 @@ class DeltaEvaluatorTest {
   }
 
   @Property(tries = 100, edgeCases = EdgeCasesMode.NONE)
+  @Tag("ci")
   void described_changes_lead_from_the_old_value_to_the_new_one(@ForAll long seed)
       throws Exception {
     Spec spec = TestSpec.workshop();

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class EventFilterTest {
   @AutoClose private final Spec spec = TestSpec.load(source);
 
   @Test
+  @Tag("ci")
   void a_filter_yields_exactly_the_matching_steps_in_their_original_order() throws Exception {
     long seed = 1;
     for (SpecState state : Walk.random(spec, seed, 3).states()) {

@@ -174,7 +174,7 @@ final class ReportTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void only_the_last_steps_of_a_long_run_are_drawn_and_the_rest_are_counted() throws Exception {
     List<String> log = Relay.run(Report.MAX_STEPS + 500, 2).lines();
 

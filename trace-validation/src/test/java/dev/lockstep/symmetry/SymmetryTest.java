@@ -19,6 +19,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Tests that renaming interchangeable atoms commutes with the steps of a spec, and that canonical
@@ -86,6 +87,7 @@ class SymmetryTest {
   }
 
   @Property(tries = 100, edgeCases = EdgeCasesMode.NONE)
+  @Tag("ci")
   void permutations_can_be_composed_and_inverted(@ForAll long seed, @ForAll SymmetricSpec symmetric)
       throws Exception {
     Random random = new Random(seed);

@@ -54,6 +54,7 @@ class LoggedValueTest {
   }
 
   @Property(tries = 500)
+  @net.jqwik.api.Tag("ci")
   void a_set_stands_for_itself_in_any_order_and_with_repetitions(
       @ForAll("elements") List<TlaValue> elements, @ForAll Random random) {
     TlaValue set = TlaValue.set(elements);

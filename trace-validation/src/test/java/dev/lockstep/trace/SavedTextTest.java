@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class SavedTextTest {
         "UTF-16BE",
         "UTF-16BE marked"
       })
+  @Tag("ci")
   void text_is_read_back_from_every_supported_form(String form, @TempDir Path directory)
       throws Exception {
     Path file = directory.resolve("text");

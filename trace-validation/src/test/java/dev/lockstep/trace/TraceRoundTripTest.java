@@ -39,6 +39,7 @@ class TraceRoundTripTest {
   }
 
   @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
+  @Tag("ci")
   void written_runs_are_read_back_unchanged(
       @ForAll("headers") TraceHeader first,
       @ForAll("runs") List<TraceEvent> events,

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ class PlainVerdictTest {
   @AutoClose private static final RunSpecs SPECS = PostOffice.specs();
 
   @Test
+  @Tag("ci")
   void random_logs_get_the_same_verdict_and_longest_prefix_as_from_the_reference()
       throws Exception {
     long first = Long.getLong("lockstep.oracle.seed", 1);

@@ -98,6 +98,7 @@ class WideArgumentsTest {
           \\E a, b \\in Nat, c \\in 0 .. 900 : Move(a, b, c) ; Move ; 700,701,null ; 699,700,null
           Inner!Next ; Put ; 5,6,7 ; 5,6,-7
           """)
+  @Tag("ci")
   void a_logged_argument_is_traced_back_to_its_quantifier(
       String next, String action, String right, String wrong) throws Exception {
     try (Spec spec = load(next)) {

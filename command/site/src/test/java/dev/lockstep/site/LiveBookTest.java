@@ -75,6 +75,7 @@ final class LiveBookTest {
   }
 
   @Test
+  @Tag("long")
   void a_playground_continues_after_others_have_displaced_its_process() throws Exception {
     List<String> games =
         Pattern.compile("data-graph=\"([^\"]+)")

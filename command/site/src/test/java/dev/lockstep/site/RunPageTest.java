@@ -11,6 +11,7 @@ import dev.lockstep.tlc.ModelChecker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class RunPageTest {
   private final Protocol raft = catalog.protocol("raft");
 
   @Test
+  @Tag("ci")
   void the_page_of_a_scenario_shows_its_comments_and_its_impossible_step() throws Exception {
     String text = Objects.requireNonNull(catalog.scenarios(raft).get("figure-8"));
     Path file = directory.resolve("figure-8.html");

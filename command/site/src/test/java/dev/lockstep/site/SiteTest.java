@@ -248,6 +248,7 @@ class SiteTest {
   }
 
   @Test
+  @Tag("ci")
   void the_search_index_contains_the_aliases_of_a_protocol() throws Exception {
     Protocol protocol = CATALOG.protocol("hlc");
     Path pages = directory.resolve("other");

@@ -51,6 +51,7 @@ import org.apache.spark.scheduler.SparkListenerTaskStart;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,8 +111,6 @@ class SparkCheckTest {
     "global-snapshot, history, 0",
     "anti-entropy, keys, 0",
     "quorum-register, overwritten, 0",
-    "raft-service, transfer, 200",
-    "raft-node, three-votes, 200",
     "lamport-clock, small, 200",
     "crdt, counter, 200",
     "percolator, history, 1",
@@ -120,7 +119,6 @@ class SparkCheckTest {
     "lamport-clock, ties-in-circle, 0",
     "snapshot-isolation, newest-only, 0",
     "paxos-wire, two-values, 200",
-    "raft-node, commits-unsynced, 0",
     // Twins that violate an action property or a refinement.
     "lamport-clock, receive-takes-stamp, 0",
     "hybrid-clock, begins-anew, 200",
@@ -138,6 +136,18 @@ class SparkCheckTest {
 
       assertThat(checkBothWays(subject).verdict()).isEqualTo(Verdict.HOLDS);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "raft-service, transfer, 200",
+    "raft-node, three-votes, 200",
+    "raft-node, commits-unsynced, 0"
+  })
+  @Tag("long")
+  void a_model_of_a_large_spec_has_its_local_result(String name, String model, String narrowMillis)
+      throws Exception {
+    a_model_of_the_catalog_has_its_local_result(name, model, narrowMillis);
   }
 
   @Test

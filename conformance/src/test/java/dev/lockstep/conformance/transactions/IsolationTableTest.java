@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -44,6 +45,7 @@ class IsolationTableTest {
           Consistency.STRICT_SERIALIZABLE);
 
   @ProtocolTest(of = {"two-phase-locking", "snapshot-isolation", "serializable-snapshot-isolation"})
+  @Tag("long")
   void the_table_has_the_levels_and_the_aborts_of_the_runs(String protocol) throws Exception {
     List<MatchResult> rows =
         ROW.matcher(Files.readString(PAGE))

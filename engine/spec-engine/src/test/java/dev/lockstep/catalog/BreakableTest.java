@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ final class BreakableTest {
   }
 
   @Test
+  @Tag("ci")
   void the_twin_that_replaces_the_fewest_definitions_is_the_witness() throws IOException {
     assertThat(
             witness(

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -176,6 +177,7 @@ final class CatalogTest {
   }
 
   @Test
+  @Tag("ci")
   void a_model_can_inherit_the_configuration_of_another_and_override_some_lines() throws Exception {
     String module = "---- MODULE Tally ----\nEXTENDS Naturals\n====\n";
     String small =

@@ -48,6 +48,7 @@ class LivenessModelsTest {
       Map.of("two-phase-locking three-keys", NO_CONFLICT);
 
   @Test
+  @Tag("long")
   void each_liveness_model_has_a_probe_and_a_stuck_twin_with_its_bounds() throws Exception {
     Catalog catalog = Catalog.load();
     List<String> withLiveness = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -47,6 +48,7 @@ final class PinnedCheckTest {
   }
 
   @Test
+  @Tag("ci")
   void two_workers_share_a_constant_whose_parts_refer_to_each_other() throws Exception {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol("global-snapshot");

@@ -85,6 +85,7 @@ class MutationRunTest {
   }
 
   @Test
+  @Tag("ci")
   void each_mutant_gets_an_outcome_and_a_property_that_kills_none_is_named() throws Exception {
     MutationReport report =
         run(
@@ -109,6 +110,7 @@ class MutationRunTest {
 
   @ParameterizedTest
   @CsvSource({"Inc(0) = 1, TRUE, 0", "TRUE, Inc(0) = 1, 2"})
+  @Tag("ci")
   void a_false_assumption_or_assertion_is_no_kill_of_a_property(
       String assumed, String asserted, int undecided) throws Exception {
     String body =
@@ -137,6 +139,7 @@ class MutationRunTest {
   }
 
   @Test
+  @Tag("ci")
   void an_assertion_inside_a_property_kills_for_that_property() throws Exception {
     MutationReport report = runOnCycle("TRUE", "Assert(n < 3, \"too large\")");
 
@@ -144,6 +147,7 @@ class MutationRunTest {
   }
 
   @Test
+  @Tag("ci")
   void each_check_begins_with_the_same_files() throws Exception {
     Path table = directory.resolve("table");
     Path link = Files.createSymbolicLink(directory.resolve("link"), directory).resolve("table");
@@ -257,6 +261,7 @@ class MutationRunTest {
   }
 
   @Test
+  @Tag("ci")
   void a_model_that_checks_nothing_is_rejected() throws Exception {
     MutationModel nothing = model("nothing", "CHECK_DEADLOCK FALSE");
     assertThatThrownBy(() -> run(List.of(nothing), List.of()))

@@ -78,7 +78,7 @@ class SpecMutationsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void every_mutant_loads() throws Exception {
     SpecSource source = quorum();
     for (SpecMutant mutant : mutants(source)) {
@@ -160,6 +160,7 @@ class SpecMutationsTest {
   }
 
   @Test
+  @Tag("ci")
   void at_signs_in_except_and_tabs_are_mutated_correctly() throws Exception {
     String body =
         """
@@ -232,6 +233,7 @@ class SpecMutationsTest {
           LET Int == I!Int IN 1 \\in Int; LET Int_copy == I!Int IN 1 \\in Int_copy
           SelectSeq(<<1>>, LAMBDA q : q = s); LAMBDA q_copy : q_copy = s_copy)][s]
           """)
+  @Tag("ci")
   void a_mutated_crash_uses_only_names_that_are_valid_in_the_action(String value, String copy)
       throws Exception {
     String body =

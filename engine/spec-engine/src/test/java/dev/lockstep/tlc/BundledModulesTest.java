@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class BundledModulesTest {
           EXTENDS FiniteSetsExt; Sum({2, 3}) = 5 /\\ Product({2, 3}) = 6
           EXTENDS SequencesExt  Sum(s) == ReduceSeq(-, s, 0); Sum(<<5, 3>>) = 2
           """)
+  @Tag("ci")
   void a_spec_written_for_an_earlier_release_of_the_community_modules_loads(
       String top, String invariant) throws Exception {
     assertHolds(source(top, invariant));

@@ -8,6 +8,7 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -289,6 +290,7 @@ class CheckRemarksTest {
   }
 
   @Test
+  @Tag("ci")
   void a_guard_over_a_large_set_does_not_overflow_the_stack() throws Exception {
     String module =
         """

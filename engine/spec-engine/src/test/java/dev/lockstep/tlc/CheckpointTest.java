@@ -144,6 +144,7 @@ class CheckpointTest {
   }
 
   @Test
+  @Tag("ci")
   void comments_count_if_the_spec_can_read_its_line_numbers() throws Exception {
     SpecSource source = SearchFixture.grid(directory, SIZE, "INIT Init NEXT Endless");
     replace(directory.resolve("Grid.tla"), "\nUp ==", "\nPlace == TLCGet(\"action\")\nUp ==");
@@ -155,6 +156,7 @@ class CheckpointTest {
   }
 
   @Test
+  @Tag("ci")
   void digests_of_release_9e96f2d3_match_unless_a_formula_has_changed() throws Exception {
     engine = Engine.TLC;
     Catalog catalog = Catalog.load();

@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -177,6 +178,7 @@ final class CompiledSpecTest extends SmallModelTestBase {
   }
 
   @Test
+  @Tag("ci")
   void tlc_takes_over_if_only_its_lazy_evaluation_skips_an_expensive_argument() throws Exception {
     SpecSource source =
         counter(
@@ -229,6 +231,7 @@ final class CompiledSpecTest extends SmallModelTestBase {
         "INIT Init NEXT Next CONSTRAINT Narrow",
         "INIT Init NEXT Next ACTION_CONSTRAINT NotAlong"
       })
+  @Tag("ci")
   void a_seed_gives_the_same_behaviours_with_both_engines(String config) throws Exception {
     SpecSource typed = SearchFixture.grid(directory, 4, config);
     SpecSource source =

@@ -208,6 +208,7 @@ class DistributedTest {
     "INIT Init NEXT Draws, uses RandomElement",
     "INIT Init NEXT Next CONSTRAINT Shallow, uses TLCGet"
   })
+  @Tag("ci")
   void models_that_workers_cannot_check_correctly_are_rejected(String config, String message)
       throws Exception {
     SpecSource source = SearchFixture.grid(directory, 4, config);

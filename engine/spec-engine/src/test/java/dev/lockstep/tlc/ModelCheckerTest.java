@@ -134,6 +134,7 @@ class ModelCheckerTest {
   }
 
   @Test
+  @Tag("ci")
   void an_assertion_matches_its_counterexample_if_several_workers_fail() throws Exception {
     TestSpecs.writeModule(
         directory,
@@ -236,6 +237,7 @@ class ModelCheckerTest {
   }
 
   @Test
+  @Tag("ci")
   void among_several_temporal_properties_the_violated_one_is_named() throws Exception {
     Result rings =
         check("SPECIFICATION FairSpec CONSTANT Hours = 3 PROPERTY Returns PROPERTY Rings");
@@ -382,6 +384,7 @@ class ModelCheckerTest {
   }
 
   @Test
+  @Tag("ci")
   void concurrent_checks_do_not_interfere_with_each_other() throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(3);
     try {

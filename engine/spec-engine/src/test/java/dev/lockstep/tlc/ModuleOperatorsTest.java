@@ -327,6 +327,7 @@ class ModuleOperatorsTest {
           FoldBag(LAMBDA last, n : load[n], 0, SetToBag(DOMAIN load)); FoldBag at Uses line 8
           Cardinality({AntiFunction(load)}); AntiFunction at Uses line 8
           """)
+  @Tag("ci")
   void nodes_stay_interchangeable_unless_an_operator_depends_on_their_order(
       String expression, String obstacle) throws SpecException {
     String text =

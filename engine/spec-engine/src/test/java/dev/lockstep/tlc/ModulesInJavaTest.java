@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class ModulesInJavaTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("ci")
   void the_java_overrides_give_the_same_results_as_the_definitions() throws Exception {
     List<String> calls = calls();
     List<TlaValue> inJava = values(calls, "Lockstep");

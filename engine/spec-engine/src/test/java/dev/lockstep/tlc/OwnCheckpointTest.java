@@ -144,6 +144,7 @@ class OwnCheckpointTest {
           Limit == JsonDeserialize(File).limit | Default                     | = 0 Default <- [Limited] Limit
           Unused == 0                          | JsonDeserialize(File).limit | = 0
           """)
+  @Tag("long")
   void a_checkpoint_resumes_only_with_the_same_input_file(
       String definition, String limit, String other) throws Exception {
     Path input = Files.writeString(directory.resolve("limit.json"), "{\"limit\": 9000}");

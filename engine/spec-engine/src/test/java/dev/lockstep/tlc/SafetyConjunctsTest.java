@@ -3,6 +3,7 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ final class SafetyConjunctsTest extends SmallModelTestBase {
         "x = 0 => Stays(3)",
         "IF x = 0 THEN Stays(3) ELSE TRUE"
       })
+  @Tag("ci")
   void no_run_is_shown_that_the_spec_rules_out(String conjunct) throws Exception {
     assertHolds(model(conjunct), CONFIG + "Below4");
     assertThat(check(model(conjunct), CONFIG + "Below2").property()).contains("Below2");
@@ -63,6 +65,7 @@ final class SafetyConjunctsTest extends SmallModelTestBase {
         "[](x = 1 => <>(x = 5))",
         "~[](x < 5)"
       })
+  @Tag("ci")
   void liveness_rules_out_no_finite_run(String conjunct) throws Exception {
     assertThat(check(model(conjunct), CONFIG + "Below4").property()).contains("Below4");
     try (Spec spec = Spec.load(source(model(conjunct), CONFIG + "Natural"))) {

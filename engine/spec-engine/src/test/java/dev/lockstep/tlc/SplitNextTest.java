@@ -7,6 +7,7 @@ import dev.lockstep.tlc.ModelChecker.Result;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class SplitNextTest {
         "AfterInstance",
         "PrimedParameter"
       })
+  @Tag("ci")
   void walks_and_successors_agree_with_the_full_search(String next) throws Exception {
     Result full = search(next, Search.PLAIN, Engine.TLC);
 
@@ -124,6 +126,7 @@ class SplitNextTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"RarePrimed", "RareDisjunct", "RareSecondSet"})
+  @Tag("ci")
   void an_empty_set_hides_no_error_of_the_full_search(String next) {
     var many = new Search.Simulation(1, 4, OptionalLong.of(2000), /* coverage= */ false);
 

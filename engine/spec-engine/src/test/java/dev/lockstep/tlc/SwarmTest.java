@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class SwarmTest {
 
   @ParameterizedTest
   @MethodSource("dev.lockstep.tlc.SearchFixture#violated")
+  @Tag("ci")
   void a_swarm_finds_the_same_violation_as_the_full_search_with_a_valid_counterexample(
       String config) throws Exception {
     SpecSource source = SearchFixture.grid(directory, 4, config);
@@ -119,6 +121,7 @@ class SwarmTest {
   }
 
   @Test
+  @Tag("ci")
   void a_swarm_opens_a_combination_lock_by_resuming_from_rare_states_with_any_engine_and_workers()
       throws Exception {
     SpecSource source = relay("INIT Closed NEXT Guess INVARIANT Locked");

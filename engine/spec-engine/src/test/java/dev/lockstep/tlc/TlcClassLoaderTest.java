@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassReader;
@@ -43,6 +44,7 @@ class TlcClassLoaderTest {
   }
 
   @Test
+  @Tag("ci")
   void the_loader_works_if_all_classes_come_from_jars() throws Exception {
     Path jar = TestJars.pack(directory.resolve("lockstep.jar"), origin(Spec.class));
     List<URL> urls = new ArrayList<>();

@@ -402,6 +402,7 @@ class TlcFaultsTest extends SmallModelTestBase {
 
   @Test
   @Patch("UnlistedValue")
+  @Tag("ci")
   void a_variable_outside_the_view_is_restored_correctly_from_disk() throws Exception {
     assertThat(
             assertHolds(

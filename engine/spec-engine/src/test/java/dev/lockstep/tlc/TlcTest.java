@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tlc2.TLC;
@@ -31,6 +32,7 @@ class TlcTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("ci")
   void a_supplied_tlc_gives_the_same_results_in_a_reused_class_loader() throws Exception {
     TestSpecs.write(directory, "Counter", TestSpecs.COUNTER);
     TlcWorld own = new TlcWorld(Tlc.in(bundledJar()));
@@ -43,6 +45,7 @@ class TlcTest {
   }
 
   @Test
+  @Tag("ci")
   void modules_are_found_in_all_jars_and_the_first_jar_wins() throws Exception {
     Path first = jar("first.jar", Map.of("Steps.tla", module("Steps", "Most == 2")));
     Path second = jar("second.jar", Map.of("Steps.tla", module("Steps", "Most == 5")));
@@ -71,6 +74,7 @@ class TlcTest {
   }
 
   @Test
+  @Tag("ci")
   void a_tlc_with_different_message_codes_is_rejected() throws Exception {
     Path source =
         Files.writeString(

@@ -47,7 +47,7 @@ class TlcWorldTest {
   private static final int MODELS = 8 * Integer.getInteger("lockstep.runs", 1);
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void a_reused_world_gives_the_same_results_whatever_ran_in_it_before() throws Exception {
     long seed = Long.getLong("seed", 1);
     List<ModelAndEngine> small = smallModels();
@@ -71,6 +71,7 @@ class TlcWorldTest {
   }
 
   @Test
+  @Tag("ci")
   void a_reused_world_gives_the_same_results_after_specs_were_rejected(@TempDir Path directory)
       throws Exception {
     Files.writeString(

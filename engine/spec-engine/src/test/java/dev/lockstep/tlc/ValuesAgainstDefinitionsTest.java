@@ -24,6 +24,7 @@ final class ValuesAgainstDefinitionsTest extends SmallModelTestBase {
 
   @ParameterizedTest
   @EnumSource(names = {"AUTO", "TLC"})
+  @Tag("long")
   void equal_values_are_one_element_and_one_state_in_any_representation(Engine engine)
       throws Exception {
     for (long seed = SEED; seed < SEED + TRIES; seed++) {

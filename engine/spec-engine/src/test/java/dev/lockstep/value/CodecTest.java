@@ -18,6 +18,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {
@@ -224,6 +225,7 @@ class CodecTest {
   }
 
   @Property(tries = 300)
+  @Tag("ci")
   void decoding_an_encoded_state_returns_the_original(@ForAll("states") State state) {
     TlaValue encoded = codec.encode(state);
     assertThat(codec.decode(encoded, State.class)).isEqualTo(state);

@@ -24,7 +24,7 @@ class ShortTortureTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void a_short_run_loses_no_writes(@TempDir Path folder) {
     assertThat(torture(Server.class, folder)).as("%s", output).isZero();
     assertThat(output.toString(UTF_8))

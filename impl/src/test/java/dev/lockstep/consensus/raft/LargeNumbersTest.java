@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ class LargeNumbersTest {
   private static final int BATCH = 3;
 
   @Test
+  @Tag("ci")
   void cluster_with_large_terms_and_indexes_behaves_like_a_new_cluster() {
     int committed = 0;
     for (int seed = 0; seed < RUNS; seed++) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -75,6 +76,7 @@ class LogFileKillTest extends LogFileFixture {
   }
 
   @Test
+  @Tag("ci")
   void every_acknowledged_record_survives_each_kill() throws Exception {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);

@@ -126,6 +126,7 @@ class LogFileTest extends LogFileFixture {
   }
 
   @Test
+  @Tag("ci")
   void a_file_that_is_cut_at_any_byte_keeps_its_whole_records_and_takes_new_ones()
       throws IOException {
     Sample sample = sample();

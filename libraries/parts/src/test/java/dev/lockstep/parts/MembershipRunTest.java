@@ -14,6 +14,7 @@ import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Validates runs of {@link Membership} against {@code SwimGroup.tla}. */
@@ -54,12 +55,14 @@ class MembershipRunTest {
   }
 
   @Property(tries = 2, shrinking = ShrinkingMode.OFF)
+  @Tag("ci")
   void runs_with_loss_crashes_joins_and_leaves_are_behaviours_of_the_spec(@ForAll long seed)
       throws Exception {
     validRun(seed);
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("ci")
   void a_valid_run_takes_every_action_of_the_spec() throws Exception {
     assertThat(validRun(SEED).actions())
         .containsOnly(
@@ -83,6 +86,7 @@ class MembershipRunTest {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("ci")
   void the_suspicion_of_an_incarnation_that_was_not_pinged_is_rejected() throws Exception {
     assertThat(run(SEED, Mistake.LATEST_INCARNATION).rejectedAction()).isEqualTo("Suspect");
   }

@@ -20,6 +20,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class RaftServerTest {
   }
 
   @Test
+  @Tag("ci")
   void the_steps_of_the_servers_are_a_run_of_the_spec(@TempDir Path folder)
       throws IOException, SpecException {
     long seed = 11;

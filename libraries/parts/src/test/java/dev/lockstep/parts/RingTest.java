@@ -107,6 +107,7 @@ class RingTest {
   }
 
   @Property(tries = 50)
+  @net.jqwik.api.Tag("ci")
   void rings_with_the_same_nodes_agree_regardless_of_their_history(
       @ForAll @IntRange(min = 1, max = 20) int count, @ForAll Random random) {
     List<String> names = new ArrayList<>(names(count));
@@ -126,6 +127,7 @@ class RingTest {
   }
 
   @Property(tries = 50)
+  @net.jqwik.api.Tag("ci")
   void keys_move_only_to_a_node_that_joins_and_the_arcs_say_which(
       @ForAll @IntRange(min = 1, max = 20) int count,
       @ForAll @IntRange(min = 1, max = 5) int weight) {

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ManualCounterTest {
 
   @Test
+  @Tag("ci")
   void the_counter_example_in_the_manual_compiles(@TempDir Path folder) throws IOException {
     String rest =
         Files.readString(Path.of("../../docs/how-to/run-a-raft-service.md")).split("```java", 2)[1];

@@ -206,6 +206,7 @@ final class RaftNodeTest {
   }
 
   @Test
+  @Tag("ci")
   void a_failed_start_reports_the_cause_and_releases_its_resources() throws Exception {
     RaftNode a = start(builder("a").initialMembers(members("a")));
     assertThatThrownBy(builder("b").newMemberAt(address("a"))::start)

@@ -24,6 +24,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the clocks represent the happens-before order, with one thread and with many. */
@@ -77,6 +78,7 @@ class ClocksTest {
    * every interleaving of sending, receiving and writing is possible.
    */
   @Test
+  @Tag("ci")
   void many_threads_write_whole_lines_whose_clocks_are_the_happens_before_order()
       throws IOException, InterruptedException, ExecutionException {
     int threads = 8;

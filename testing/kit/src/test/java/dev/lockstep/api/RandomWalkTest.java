@@ -23,6 +23,7 @@ class RandomWalkTest {
   }
 
   @Test
+  @Tag("long")
   void the_defaults_find_a_long_that_is_compared_by_identity() {
     TOKENS.drive(ComparesBoxes::new).assertHolds();
     Result result = TOKENS.walk(ComparesBoxes::new);
@@ -63,6 +64,7 @@ class RandomWalkTest {
   }
 
   @Test
+  @Tag("long")
   void an_action_that_forces_a_reset_is_tried_with_large_counters() {
     Result result = Design.of("typed/Pipe.tla").driver(Pipe::new).seed(1).walk();
     result.assertViolated();

@@ -51,7 +51,7 @@ class MessageSetTest {
   }
 
   @Property
-  @Tag("ci")
+  @Tag("long")
   void the_order_of_sending_makes_no_difference(
       @ForAll List<String> some, @ForAll List<String> more) {
     Network<String> one = empty.send(A, some).send(B, more);

@@ -127,6 +127,7 @@ class LineProtocolTest {
   }
 
   @Test
+  @Tag("ci")
   void actions_that_a_command_does_not_support_are_left_out() throws Exception {
     String hello = "echo '{\"lockstep-drive\":1,\"unsupported\":{\"TurnOff\":\"no button\"}}'";
     TrialReport report = run(lamp(hello, "exit 1"));

@@ -121,6 +121,7 @@ class CoveringTest {
   }
 
   @Property
+  @Tag("ci")
   void every_edge_is_on_a_path_that_is_a_run(
       @ForAll("graphs") StateGraph graph,
       @ForAll @IntRange(min = 14, max = 30) int maxLength,

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class MergedStatesTest {
   private static final Pattern STEP = Pattern.compile("\"Up\".*?\"([abc])\"");
 
   @Test
+  @Tag("ci")
   void paths_through_a_large_symmetric_model_are_behaviours(@TempDir java.nio.file.Path folder)
       throws Exception {
     Files.writeString(

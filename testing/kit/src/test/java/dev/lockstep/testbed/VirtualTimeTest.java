@@ -139,6 +139,7 @@ final class VirtualTimeTest {
   }
 
   @Test
+  @Tag("ci")
   void a_crash_loses_unsaved_data_and_its_schedule_is_replayed_and_shrunk() throws Exception {
     TestBedResult result = bed(() -> new FileRegister(false)).schedule("sleep 100\nstop n1").run();
 
@@ -149,7 +150,7 @@ final class VirtualTimeTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void a_correct_library_holds_under_random_crashes_with_the_same_history_in_a_new_jvm()
       throws Exception {
     TestBed<?> bed =

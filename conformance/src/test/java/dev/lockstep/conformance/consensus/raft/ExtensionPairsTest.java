@@ -100,7 +100,8 @@ class ExtensionPairsTest {
         "raft-snapshot",
         "raft-membership",
         "raft-joint"
-      })
+      },
+      from = Level.LONG)
   void an_extension_keeps_its_properties_when_combined_with_another(String protocol) {
     assertThat(PAIRS.stream().filter(pair -> pair.contains(protocol)))
         .isNotEmpty()

@@ -23,8 +23,9 @@ class GeneratedSpecsTest {
 
   @Test
   void specs_have_the_verdict_and_the_counts_that_tlc_finds(@TempDir Path folder) throws Exception {
+    int seeds = System.getProperty("lockstep.level", "quick").equals("quick") ? 15 : 30;
     ComparisonResults findings =
-        SeededComparisonRunner.compare("specs", 30, folder, GeneratedSpecsTest::compare);
+        SeededComparisonRunner.compare("specs", seeds, folder, GeneratedSpecsTest::compare);
 
     if (!SeededComparisonRunner.isReplay()) {
       assertThat(findings.shareOf("HOLDS")).isGreaterThan(0.1);

@@ -129,6 +129,7 @@ class UnlistedValuesTest {
   }
 
   @Test
+  @Tag("long")
   void a_large_power_set_in_a_counterexample_equals_the_listed_one() throws Exception {
     String body =
         """

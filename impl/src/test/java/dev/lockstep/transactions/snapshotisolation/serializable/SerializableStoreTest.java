@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +127,7 @@ class SerializableStoreTest {
   }
 
   @Test
+  @Tag("ci")
   void write_skew_on_any_one_of_200_reads_is_refused_in_either_commit_order() {
     List<Key> keys = IntStream.rangeClosed(0, MANY).mapToObj(SerializableStoreTest::key).toList();
     SerializableStore wide = new SerializableStore(Set.of(txn(0), txn(1)), Set.copyOf(keys));

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -32,6 +33,7 @@ class GuideProgramsTest {
   }
 
   @Test
+  @Tag("ci")
   void the_newsletter_prints_its_letters() throws Exception {
     assertPrintsWhatTheGuideSays("Newsletter");
   }

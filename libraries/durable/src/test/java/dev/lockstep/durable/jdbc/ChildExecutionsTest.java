@@ -9,6 +9,7 @@ import dev.lockstep.durable.TaskState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests executions that start children and wait for them. */
@@ -41,6 +42,7 @@ class ChildExecutionsTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void a_parent_gets_the_results_of_all_its_children() throws InterruptedException {
     Durable one = fixture.start(sums().recording());
     Durable unused = fixture.start(sums());

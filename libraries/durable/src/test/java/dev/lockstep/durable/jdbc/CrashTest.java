@@ -35,6 +35,7 @@ class CrashTest {
   private static final Duration LEASE = Duration.ofMillis(250);
 
   @Test
+  @Tag("long")
   void crashes_leave_no_trace_in_the_journal_on_h2(@TempDir Path directory)
       throws IOException, SQLException, InterruptedException {
     Server server =

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,7 @@ class CronScheduleTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"America/New_York", "America/Santiago", "Australia/Lord_Howe", "Antarctica/Troll"})
+  @Tag("ci")
   void a_fixed_time_comes_once_on_each_day_of_a_year(ZoneId zone) {
     LocalDate first = LocalDate.of(2024, 1, 1);
     for (int hour : new int[] {0, 1, 2, 23}) {

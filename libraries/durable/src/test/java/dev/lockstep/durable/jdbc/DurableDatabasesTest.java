@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class DurableDatabasesTest extends OnEachDatabase {
 
   @ParameterizedTest
   @ValueSource(strings = {"e393bd7", "aabc5dfd", "9e96f2d3", "71b5edbc"})
+  @Tag("ci")
   void executions_from_the_file_of_a_release_continue(String release, @TempDir Path folder)
       throws Exception {
     try (InputStream file =
@@ -60,6 +62,7 @@ class DurableDatabasesTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void a_copy_there_and_back_keeps_every_row() throws Exception {
     source.executeScript("version-4.sql");
     source.execute("INSERT INTO durable_schedule VALUES ('p', 1, TRUE), ('p', 2, FALSE)");

@@ -6,6 +6,7 @@ import dev.lockstep.fixtures.TestJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.event.SubstituteLoggingEvent;
@@ -55,6 +56,7 @@ public class DurableLoggerTest {
   }
 
   @Test
+  @Tag("ci")
   void a_problem_is_still_logged_if_slf4j_has_no_provider() throws IOException {
     assertThat(printed("")).contains("away", "Caused by: java.io.IOException: why");
   }

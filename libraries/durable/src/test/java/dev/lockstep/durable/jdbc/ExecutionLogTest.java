@@ -71,6 +71,7 @@ class ExecutionLogTest extends OnEachDatabase {
 
   /** The test controls the clock, so that the times and their ranks are known. */
   @Test
+  @Tag("ci")
   void a_run_with_every_kind_of_step_has_the_expected_log()
       throws IOException, InterruptedException {
     DurableFixture.ManualClock clock = fixture.new ManualClock();
@@ -209,6 +210,7 @@ class ExecutionLogTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void an_execution_that_has_not_ended_has_a_log_too() throws IOException, InterruptedException {
     Durable durable = fixture.start(program("two"));
     durable.run("open", "p", "", LONG);

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests misbehaving steps, processes and values, which must not harm other executions. */
@@ -53,6 +54,7 @@ class FaultsTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void an_execution_that_loses_its_workers_at_the_same_step_is_halted()
       throws InterruptedException {
     DurableFixture.ManualClock clock = fixture.new ManualClock();
@@ -88,6 +90,7 @@ class FaultsTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void an_attempt_that_takes_too_long_is_interrupted_and_has_failed() throws InterruptedException {
     CountDownLatch never = new CountDownLatch(1);
     Durable durable =
@@ -318,6 +321,7 @@ class FaultsTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void an_execution_belongs_to_the_version_that_began_it() throws InterruptedException {
     Durable one = fixture.start(program("old").version("1").concurrency(0));
     Handle<String> handle = one.run("e", "p", "", LONG);

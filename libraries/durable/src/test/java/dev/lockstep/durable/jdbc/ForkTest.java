@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests forks, which begin with the first steps of another execution. */
@@ -43,6 +44,7 @@ class ForkTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void a_fork_continues_from_a_step_with_the_earlier_results() throws InterruptedException {
     try (Durable old = program("a typo").start()) {
       old.resolve(old.run("e", "p", "", LONG).id(), "ship", "parcel 1");

@@ -85,7 +85,7 @@ class H2FileTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("ci")
+  @Tag("long")
   void acknowledged_changes_survive_a_kill(boolean reopens) throws Exception {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
@@ -211,7 +211,7 @@ class H2FileTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void a_file_does_not_keep_a_chunk_for_each_commit() throws Exception {
     JdbcConnectionPool pool = JdbcConnectionPool.create(url("async:"), "", "");
     DurableProgram<Integer, Integer> program =

@@ -22,6 +22,7 @@ import org.h2.tools.Server;
 import org.h2.value.Transfer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class H2RestartTest {
 
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  @Tag("ci")
   void a_commit_has_an_unknown_outcome_if_h2_has_silently_reconnected(
       boolean isAdmin, boolean canUnwrap) throws Exception {
     try (Connection admin = connect();

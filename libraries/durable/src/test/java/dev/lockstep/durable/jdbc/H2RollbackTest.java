@@ -263,6 +263,7 @@ class H2RollbackTest {
   }
 
   @Test
+  @Tag("long")
   void a_stalled_rollback_does_not_block_a_commit_if_its_undo_log_is_not_cached()
       throws SQLException {
     execute(other, "INSERT INTO account SELECT -X, 0 FROM SYSTEM_RANGE(1, 94)");

@@ -248,6 +248,7 @@ class H2SnapshotTest {
 
   @ParameterizedTest(name = "through a server: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("ci")
   void a_user_without_admin_rights_gets_the_same_protection(boolean isRemote) throws Exception {
     try (Connection admin = connect("bank")) {
       createTables(admin);

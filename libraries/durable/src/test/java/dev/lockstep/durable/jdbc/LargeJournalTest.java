@@ -9,6 +9,7 @@ import dev.lockstep.durable.TaskState;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,7 @@ class LargeJournalTest extends OnEachDatabase {
 
   @ParameterizedTest
   @ValueSource(strings = {"input", "step", "answer"})
+  @Tag("ci")
   void a_large_value_is_read_without_the_lock_while_other_executions_run(String large)
       throws InterruptedException {
     try (Durable first = fixture.running(LargeJournalTest::program).start()) {

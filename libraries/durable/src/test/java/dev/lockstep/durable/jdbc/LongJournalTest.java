@@ -47,6 +47,7 @@ class LongJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"children", "answers", "answers that nobody waits for", "sleeps"})
+  @Tag("long")
   void ten_times_the_steps_take_about_ten_times_the_bytes(String kind)
       throws IOException, InterruptedException {
     assumeTrue(Postgres.server().isPresent());

@@ -48,7 +48,7 @@ class ManyProcessesTest extends OnEachDatabase {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void each_execution_ends_once_with_the_right_result() throws InterruptedException {
     List<Durable> processes = List.of(process(), process(), process());
     List<Handle<Integer>> handles = new ArrayList<>();

@@ -54,7 +54,7 @@ class OutboxOnH2FileTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("ci")
+  @Tag("long")
   void the_file_stays_small(boolean isProtected) throws Exception {
     String url = "jdbc:h2:" + folder.resolve("db");
     try (Connection service = transaction(url);

@@ -207,6 +207,7 @@ class PoolsTest extends OnPostgres {
 
   @ParameterizedTest
   @ValueSource(strings = {"26000", "42P05", "57014", "42501", "0A000", "XX000"})
+  @Tag("ci")
   void a_failure_of_the_statement_that_records_a_step_is_not_its_result(String state)
       throws InterruptedException {
     Durable durable =

@@ -12,6 +12,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -105,6 +106,7 @@ class ReusedIdTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void the_log_of_a_new_execution_has_nothing_of_the_old_one() throws InterruptedException {
     assertIsNotMixed(/* isRecording= */ true);
   }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the databases in which one transaction can write while another is open. */
@@ -79,6 +80,7 @@ class RowLocksTest extends OnManualClock {
    * time.
    */
   @Test
+  @Tag("ci")
   void a_worker_that_has_lost_a_locked_execution_keeps_its_other_leases()
       throws InterruptedException {
     CountDownLatch locked = new CountDownLatch(1);
@@ -134,6 +136,7 @@ class RowLocksTest extends OnManualClock {
 
   /** The test holds the lock like a process that stalls within a transaction. */
   @Test
+  @Tag("ci")
   void a_lock_on_one_execution_does_not_block_others() throws Exception {
     Durable durable = fixture.start(program("old"));
     Handle<String> locked = durable.run("locked", "p", "", LONG);

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ class SchemaLocatorTest extends OnPostgres {
 
   @ParameterizedTest
   @CsvSource({"schema, 0, 1", "schema, 1, 2", "schema, 2, 1", "connectionInitSql, 0, 1"})
+  @Tag("ci")
   void each_suggested_statement_decides_which_tenant_owns_the_executions(
       String setting, int offer, int charged) throws Exception {
     orderAsEarlierVersion();

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests searches for a few executions among many. */
@@ -89,6 +90,7 @@ class SearchTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void a_search_by_program_uses_an_index() throws SQLException {
     assertThat(plan(ExecutionSearch.all().program("rare")))
         .contains("durable_execution_by_program");

@@ -117,6 +117,7 @@ class SilentConnectionTest extends OnPostgres {
   }
 
   @Test
+  @Tag("long")
   void a_link_that_is_cut_within_a_long_response_keeps_no_lock() throws Exception {
     // The input is larger than the buffers of both sockets.
     Durable healthy = waiting("receipt" + "x".repeat(15_000_000));
@@ -131,6 +132,7 @@ class SilentConnectionTest extends OnPostgres {
   }
 
   @Test
+  @Tag("long")
   void a_slow_link_does_not_time_out() throws InterruptedException {
     // The transfer in each direction takes longer than the network timeout. Some pieces end within
     // a surrogate pair.

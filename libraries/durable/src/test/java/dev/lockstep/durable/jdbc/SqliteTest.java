@@ -207,6 +207,7 @@ class SqliteTest {
   }
 
   @Test
+  @Tag("ci")
   void an_action_that_writes_on_a_second_connection_fails_with_advice() {
     idleTimeout = Duration.ofMillis(700);
     DataSource other = pool("busy_timeout=1000", 1);

@@ -67,6 +67,7 @@ class TimeTest extends OnManualClock {
    * effect.
    */
   @Test
+  @Tag("ci")
   void the_requests_of_a_worker_whose_lease_has_expired_are_rejected() throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);

@@ -83,6 +83,7 @@ class TimedAttemptTest {
   }
 
   @Test
+  @Tag("ci")
   void a_read_from_a_socket_is_ended_in_a_virtual_thread()
       throws IOException, InterruptedException {
     try (ServerSocket mute = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
@@ -249,7 +250,7 @@ class TimedAttemptTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("ci")
+  @Tag("long")
   void a_process_that_closes_gives_the_execution_back(Moment moment) throws InterruptedException {
     Durable durable = startedUntil(moment);
 
@@ -263,7 +264,7 @@ class TimedAttemptTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void an_action_that_ignores_its_interrupt_keeps_its_slot_in_a_queue()
       throws InterruptedException {
     Durable durable = fixture.start(trying(this::ignoreInterrupts).queue("bank", 1, "p"));

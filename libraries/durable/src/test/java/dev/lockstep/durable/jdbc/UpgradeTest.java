@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the upgrade of databases that the first release wrote, with tables of version 1. */
@@ -60,6 +61,7 @@ class UpgradeTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void executions_in_every_state_survive_the_upgrade() throws InterruptedException {
     Durable durable = fixture.start(builder());
 

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests executions whose values or failures do not fit the types of their worker. */
@@ -58,6 +59,7 @@ class ValuesTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void an_answer_with_a_new_field_is_left_to_another_worker_without_an_exception()
       throws InterruptedException {
     Durable old = fixture.start(ordering(OldOrder.class).recording());

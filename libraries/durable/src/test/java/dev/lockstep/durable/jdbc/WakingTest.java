@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -105,6 +106,7 @@ class WakingTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void a_cancel_frees_the_slot_of_a_step_that_waits_for_its_next_attempt()
       throws InterruptedException {
     Queue<Thread> running = new ConcurrentLinkedQueue<>();

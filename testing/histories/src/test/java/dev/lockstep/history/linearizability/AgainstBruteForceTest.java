@@ -18,6 +18,7 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the linearizability checker with brute force, on small histories of every model. */
@@ -73,6 +74,7 @@ class AgainstBruteForceTest {
   }
 
   @Test
+  @Tag("ci")
   void checker_agrees_with_brute_force() {
     RandomCases.run(
         "linearizability",
@@ -126,6 +128,7 @@ class AgainstBruteForceTest {
   }
 
   @Test
+  @Tag("ci")
   void checker_agrees_with_brute_force_if_clients_of_a_lock_time_out() {
     RandomCases.run(
         "mutex",

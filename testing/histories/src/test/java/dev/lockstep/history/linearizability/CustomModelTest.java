@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the linearizability checker with user-defined models. */
@@ -75,6 +76,7 @@ class CustomModelTest {
   }
 
   @Test
+  @Tag("ci")
   void checker_agrees_with_brute_force_for_a_nondeterministic_model() {
     Set<Boolean> seen = new HashSet<>();
     RandomCases.run(

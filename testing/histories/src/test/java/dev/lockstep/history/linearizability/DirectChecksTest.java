@@ -123,6 +123,7 @@ class DirectChecksTest {
 
   @ParameterizedTest
   @EnumSource(names = {"QUEUE", "SET"})
+  @Tag("ci")
   void a_long_history_of_a_correct_object_holds(Model model) {
     RandomCases.run(
         model.word(),

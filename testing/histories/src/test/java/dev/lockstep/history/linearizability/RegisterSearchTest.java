@@ -16,6 +16,7 @@ import dev.lockstep.history.model.SequentialObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -104,6 +105,7 @@ class RegisterSearchTest {
   }
 
   @Test
+  @Tag("ci")
   void register_search_agrees_with_brute_force_on_small_histories() {
     RandomCases.run(
         "register search",
@@ -180,6 +182,7 @@ class RegisterSearchTest {
   }
 
   @Test
+  @Tag("ci")
   void the_work_stays_linear_if_hundreds_of_values_repeat() {
     int count = 30_000;
     RegisterSearch search = search(new RegisterClients(1).run(count, 20, 0.1, 200));
@@ -188,6 +191,7 @@ class RegisterSearchTest {
   }
 
   @Test
+  @Tag("ci")
   void read_of_the_initial_value_after_many_timeouts_is_reported_as_the_failure() throws Exception {
     RegisterClients clients = new RegisterClients(1).run(10_000, 20, 0.05, 5);
     History history = clients.addSequential("read", -1).run(100, 20, 0.05, 5).history();

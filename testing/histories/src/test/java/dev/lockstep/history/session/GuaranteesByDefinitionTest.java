@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -198,6 +199,7 @@ class GuaranteesByDefinitionTest {
   }
 
   @Test
+  @Tag("ci")
   void checker_agrees_with_the_definitions_of_the_guarantees() {
     RandomCases.run(
         "sessions",

@@ -159,7 +159,7 @@ class AgainstDefinitionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Tag("ci")
+  @Tag("long")
   void histories_with_partial_views_match_the_definitions_and_distinguish_the_levels(
       boolean lists) {
     Set<IsolationLevel> strongest = EnumSet.noneOf(IsolationLevel.class);

@@ -12,6 +12,7 @@ import dev.lockstep.history.TestHistories;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.RandomTransactions.Shape;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +68,7 @@ class AllowedAnomaliesTest {
   }
 
   @Test
+  @Tag("ci")
   void with_all_faulty_reads_allowed_only_cycles_are_violations() {
     RandomCases.run(
         "allowed reads",

@@ -139,6 +139,7 @@ class CountersByDefinitionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("long")
   void a_final_read_has_the_acknowledged_adds_and_some_unanswered_ones(boolean marks) {
     Set<HistoryVerdict> seen = EnumSet.noneOf(HistoryVerdict.class);
     RandomCases.run(

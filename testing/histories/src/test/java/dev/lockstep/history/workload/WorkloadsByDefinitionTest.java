@@ -302,6 +302,7 @@ class WorkloadsByDefinitionTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("ci")
   void bank_checker_agrees_with_its_rule(boolean negative) {
     List<String> right =
         IntStream.rangeClosed(negative ? -1 : 0, 5)

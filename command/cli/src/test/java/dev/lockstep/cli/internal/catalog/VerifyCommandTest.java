@@ -9,6 +9,7 @@ import dev.lockstep.cli.CommandRun;
 import dev.lockstep.cli.internal.error.ExitCode;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VerifyCommandTest {
@@ -28,6 +29,7 @@ class VerifyCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void a_correct_protocol_passes_every_check() throws IOException {
     CommandRun run = CommandRun.of("verify", "failure-classes", "--runs", "50", "--format", "json");
 

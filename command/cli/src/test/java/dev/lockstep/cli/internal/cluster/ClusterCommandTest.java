@@ -157,6 +157,7 @@ final class ClusterCommandTest {
     "Jump, violated",
     "'', inconclusive"
   })
+  @Tag("ci")
   void messages_are_checked_against_a_spec_of_the_user(
       String types, String verdict, @TempDir Path files) throws IOException {
     Path spec =

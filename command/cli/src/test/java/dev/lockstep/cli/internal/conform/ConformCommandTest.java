@@ -8,6 +8,7 @@ import dev.lockstep.cli.internal.error.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class ConformCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void an_unfinished_comparison_resumes_with_the_command_that_it_prints() {
     String file = folder.resolve("half.json").toString();
     CommandRun first = conform("--model=no-loss", "--budget-states=2000", "--checkpoint", file);

@@ -156,6 +156,7 @@ class DriveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void a_verdict_without_observed_variables_gets_a_warning_and_strict_makes_it_inconclusive()
       throws Exception {
     String blind = CORRECT_DRIVER.replaceAll("\\{\\\\?\"on\\\\?\":[^}]*}", "{}");

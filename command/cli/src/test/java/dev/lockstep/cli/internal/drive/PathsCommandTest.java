@@ -8,6 +8,7 @@ import dev.lockstep.cli.internal.error.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class PathsCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void json_is_one_document_with_the_counts() throws Exception {
     CommandRun run = CommandRun.of("paths", "two-phase-commit", "--format=json");
     JsonNode document = run.json();

@@ -165,6 +165,7 @@ final class ProofScopeTest {
         "Mapped!Fair; false",
         "Renamed!Fair; true"
       })
+  @Tag("long")
   void fairness_that_only_resembles_an_action_of_next_may_exclude_a_run(
       String fairness, boolean violated) throws IOException {
     write("Base", "VARIABLE v\nFair == WF_v(v = 0 /\\ v' = 1)");
@@ -243,6 +244,7 @@ final class ProofScopeTest {
         "TRUE; K <- Least Ballot <- FromK Other <- Few; not as configured",
         "TRUE; K = 1 Ballot <- Filtered Above <- AnyWide; The configuration replaces Above"
       })
+  @Tag("long")
   void a_bound_may_also_change_a_claim_or_another_bound(String claim, String entries, String result)
       throws IOException {
     String body =

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -50,6 +51,7 @@ final class ProveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void a_non_inductive_invariant_is_inconclusive_with_a_counterexample_to_induction()
       throws IOException {
     CommandRun run = prove("THEOREM Spec => [](TypeOK /\\ Mutex)", "--format", "json");
@@ -69,6 +71,7 @@ final class ProveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void assumptions_that_contradict_each_other_prove_nothing() throws IOException {
     CommandRun run =
         prove(
@@ -82,6 +85,7 @@ final class ProveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void the_bounds_of_a_configuration_are_not_used_in_the_proof() throws IOException {
     write("My.cfg", "CONSTANTS Client <- One Acquire <- Never");
 
@@ -97,6 +101,7 @@ final class ProveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void premises_assumptions_and_replaced_operators_are_listed() throws IOException {
     write("My.cfg", "CONSTANTS Client = {c1} May <- Anybody");
 
@@ -114,6 +119,7 @@ final class ProveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void unproved_properties_get_warnings_and_strict_makes_them_inconclusive() throws IOException {
     write(
         "Base.tla",
@@ -157,6 +163,7 @@ final class ProveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void a_theorem_is_not_proved_if_the_configuration_contradicts_an_inferred_assumption()
       throws IOException {
     write("My.cfg", "CONSTANTS Client = {c1} Nil = 7");
@@ -167,6 +174,7 @@ final class ProveCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void large_constants_are_made_small_for_the_model_check() throws IOException {
     write("My.cfg", "CONSTANTS Client = {c1} Max = 2000000000");
 

@@ -264,6 +264,7 @@ final class ProveTlapsModulesTest {
         "FRequires(n) == TRUE FEquals(n) == F(n) = 1",
         "RECURSIVE G(_) G(n) == G(n - 1) GDecreases(n) == G(n + 1) < G(n)"
       })
+  @Tag("long")
   void a_definition_may_have_the_name_of_a_contract_by_chance(String definitions)
       throws IOException {
     prove(PAIR + "F(n) == n + 1\n" + definitions + "\nInv == F(a) > 0", "--invariant", "Inv")

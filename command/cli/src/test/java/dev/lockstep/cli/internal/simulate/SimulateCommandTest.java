@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("ci")
   void the_output_lists_the_checked_and_the_unchecked_properties() throws IOException {
     List<String> arguments = List.of("simulate", "leader-lease", "--seed", "1", "--runs", "1");
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -138,6 +139,7 @@ class AnalysisOptionsTest {
   }
 
   @Test
+  @Tag("ci")
   void stock_tlc_agrees_and_its_modules_are_kept_on_request() throws IOException {
     Path kept = directory.resolve("kept");
 

@@ -30,6 +30,7 @@ final class FirstPlaygroundsTest {
 
   @ParameterizedTest
   @MethodSource("protocols")
+  @Tag("long")
   void even_the_smallest_graph_has_the_normal_run_and_play_can_begin(String protocol)
       throws Exception {
     try (SpecFiles files = CATALOG.extract(CATALOG.protocol(protocol));

@@ -106,6 +106,7 @@ final class LassoSearchTest {
   }
 
   @Test
+  @Tag("ci")
   void lasso_follows_a_long_ring_whose_edges_were_spilled_to_disk() {
     int length = 200_000;
     List<List<Edge>> ring = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ final class ParallelLassoSearchTest {
   }
 
   @Test
+  @Tag("ci")
   void any_number_of_threads_finds_the_fair_loops_of_the_oracle() {
     int violated = 0;
     for (long seed = SEED; seed < SEED + TRIES; seed++) {

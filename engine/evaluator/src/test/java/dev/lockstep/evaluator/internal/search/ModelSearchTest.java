@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class ModelSearchTest {
   }
 
   @Test
+  @Tag("ci")
   void several_workers_explore_the_same_graph() {
     for (long seed = SEED; seed < SEED + 150; seed++) {
       RandomGraph graph = new RandomGraph(seed);
@@ -157,6 +159,7 @@ class ModelSearchTest {
   }
 
   @Test
+  @Tag("ci")
   void linear_state_space_starts_no_helper_thread() {
     builder.checksDeadlock = true;
     SearchModel chain =

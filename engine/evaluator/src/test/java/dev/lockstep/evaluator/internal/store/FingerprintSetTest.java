@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class FingerprintSetTest {
 
   @ParameterizedTest
   @ValueSource(longs = {200_000, 2_000_000, Long.MAX_VALUE})
+  @Tag("ci")
   void set_agrees_with_a_hash_set(long memoryBytes, @TempDir Path folder) {
     Random random = new Random(SEED);
     Set<Long> expected = new HashSet<>();

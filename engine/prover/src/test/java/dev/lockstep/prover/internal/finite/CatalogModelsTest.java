@@ -25,6 +25,7 @@ final class CatalogModelsTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#toWalk")
+  @Tag("ci")
   void there_is_a_witness_and_every_claim_is_true_along_random_runs(String protocol)
       throws Exception {
     FutureTask<List<ProofCounterexample>> check = new FutureTask<>(() -> falseClaims(protocol));

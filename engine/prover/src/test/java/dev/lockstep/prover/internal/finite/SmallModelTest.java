@@ -55,6 +55,7 @@ final class SmallModelTest {
   }
 
   @Test
+  @Tag("ci")
   void search_finds_constants_that_satisfy_the_assumptions_and_each_premise() throws Exception {
     List<ModelWitness> witnesses =
         model(
@@ -77,6 +78,7 @@ final class SmallModelTest {
   }
 
   @Test
+  @Tag("ci")
   void override_cannot_make_a_premise_or_an_initial_condition_satisfiable() throws Exception {
     for (String premises : List.of("Spec /\\ Possible", "Never")) {
       SmallModel model =
@@ -174,6 +176,7 @@ final class SmallModelTest {
   }
 
   @Test
+  @Tag("ci")
   void assumption_that_tlc_cannot_evaluate_needs_a_proof_for_the_small_constants()
       throws Exception {
     String module =

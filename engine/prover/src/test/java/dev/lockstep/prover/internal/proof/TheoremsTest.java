@@ -59,6 +59,7 @@ final class TheoremsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("refusedRows")
+  @Tag("ci")
   void unsupported_input_is_rejected_with_its_reason_and_location(
       Row row, @TempDir Path directory) {
     List<String> lines = row.module().substring(0, row.module().indexOf('`') + 1).lines().toList();

@@ -185,6 +185,7 @@ final class ProverTest {
   }
 
   @Test
+  @Tag("long")
   void a_counterexample_that_tlc_cannot_represent_is_no_crash() throws Exception {
     String spec =
         "Mixed == n = [p \\in {\"a\", 0} |-> 0] /\\ [][n' = [n EXCEPT ![0] = 1]]_n\n"

@@ -40,7 +40,16 @@ public final class CatalogProofs {
           "durable-promise",
           "durable-task",
           "scale-to-zero",
-          "reconciler");
+          "reconciler",
+          "anti-entropy",
+          "shard-handoff",
+          "paxos-wire",
+          "bracha-broadcast",
+          "snapshot-isolation",
+          "saga",
+          "restart",
+          "quorum-register",
+          "vector-clock");
 
   private CatalogProofs() {}
 

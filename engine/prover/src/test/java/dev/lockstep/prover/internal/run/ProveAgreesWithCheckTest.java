@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ final class ProveAgreesWithCheckTest {
   private int confirmedViolations;
 
   @Test
+  @Tag("ci")
   void no_violated_invariant_is_proved_and_every_violating_run_is_real() throws Exception {
     try (SmtSolver solver = SmtSolver.bundled()) {
       // Continue with further specs until the model checker has confirmed both a proof and a

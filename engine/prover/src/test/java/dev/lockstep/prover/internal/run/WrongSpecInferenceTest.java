@@ -29,6 +29,7 @@ final class WrongSpecInferenceTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"small", "commit-on-some-votes"})
+  @Tag("long")
   void a_true_invariant_is_proved_for_a_correct_model_and_for_a_twin(String name) throws Exception {
     try (SpecFiles files = CatalogProofs.files("two-phase-commit")) {
       Model model = files.protocol().model(name);

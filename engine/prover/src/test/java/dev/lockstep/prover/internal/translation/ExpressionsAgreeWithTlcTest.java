@@ -72,6 +72,7 @@ final class ExpressionsAgreeWithTlcTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("long")
   void only_the_value_that_tlc_computes_is_proved(long seed, @TempDir Path directory)
       throws Exception {
     RandomExpressions random = new RandomExpressions(seed);

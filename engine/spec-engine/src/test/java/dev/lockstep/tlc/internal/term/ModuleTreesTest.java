@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class ModuleTreesTest {
           LET F(a) == a + 1 IN F(2)!1; <the name of a subexpression>
           LET F == x + 1 IN F!1; <the name of a subexpression>
           """)
+  @Tag("ci")
   void an_expression_becomes_its_term(String expression, String term) throws Exception {
     write(
         "Root",

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +46,7 @@ final class NodeScenariosTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("ci")
   void work_that_takes_several_election_timeouts_causes_no_election(NodeWorker worker) {
     follower.crash();
     load(200);

@@ -38,7 +38,7 @@ final class NodeSimulationTest {
   }
 
   @ParameterizedTest
-  @Tag("ci")
+  @Tag("long")
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void a_planted_fault_breaks_its_property(PlantedFault fault) {
     assertThat(LongStream.rangeClosed(1, 500).anyMatch(seed -> breaks(seed, fault))).isTrue();

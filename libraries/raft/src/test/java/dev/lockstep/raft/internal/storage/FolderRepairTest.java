@@ -89,7 +89,7 @@ class FolderRepairTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("long")
   void any_two_damaged_files_lead_to_a_safe_repair_or_a_refusal() throws IOException {
     MemoryFolder released = killed.copy();
     released.remove(Watermark.COPY);
@@ -212,6 +212,7 @@ class FolderRepairTest {
   }
 
   @Test
+  @Tag("ci")
   void a_power_failure_at_any_step_of_a_repair_is_safe() throws IOException {
     for (String name : killed.list()) {
       for (boolean losesManifest : new boolean[] {false, name.endsWith(".log")}) {

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,6 +43,7 @@ class LocalFolderTest {
   }
 
   @Test
+  @Tag("ci")
   void the_folder_can_be_listed_and_synced_while_a_repair_ends(@TempDir Path path)
       throws Exception {
     try (LocalFolder local = LocalFolder.open(path)) {
@@ -64,6 +66,7 @@ class LocalFolderTest {
   }
 
   @Test
+  @Tag("ci")
   void a_failed_write_loses_no_acknowledged_entry(@TempDir Path directory) throws Exception {
     String output = writeInAnotherProcess(directory);
 

@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ final class NetworkTest {
     "DUPLICATE, true, 1000, 1000",
     "DELAY, false, 1000, 1000"
   })
+  @Tag("ci")
   void random_faults_occur_at_their_rates_but_never_duplicate_a_client_request(
       FaultKind kind, boolean isClientRequest, int min, int max) {
     links.setRandomFaults(Set.of(kind));
@@ -136,6 +138,7 @@ final class NetworkTest {
     "read restart read read_ok read read_ok, 1, true",
     "read read_ok restart read read_ok read_ok, 3, true"
   })
+  @Tag("ci")
   void a_reply_that_may_be_for_a_former_process_is_dropped_or_marked(
       String steps, int replies, boolean isMarked) throws IOException {
     Router router = router();

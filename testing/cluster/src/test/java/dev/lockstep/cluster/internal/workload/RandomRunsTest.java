@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class RandomRunsTest {
     "lin-kv, 10",
     "kafka, 20"
   })
+  @Tag("ci")
   void the_verdict_matches_the_reference_checker(String name, int length) {
     Set<HistoryVerdict> seen = new HashSet<>();
     for (int seed = 0; seed < SEEDS; seed++) {
