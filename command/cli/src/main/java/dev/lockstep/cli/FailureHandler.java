@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -258,6 +260,12 @@ final class FailureHandler {
   }
 
   private static String usageProblem(ParameterException failure, CommandLine command) {
+    // Each .tla file has become a --spec, which the user may not have typed.
+    if (failure instanceof OverwrittenOptionException repeated
+        && repeated.getOverwritten() instanceof OptionSpec option
+        && option.longestName().equals("--spec")) {
+      return UsageHints.ONE_SPEC;
+    }
     if (failure instanceof UnmatchedArgumentException unmatched
         && !unmatched.getUnmatched().isEmpty()) {
       String word = unmatched.getUnmatched().get(0);

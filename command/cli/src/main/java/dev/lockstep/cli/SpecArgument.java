@@ -22,9 +22,10 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Lets a {@code .tla} file stand in place of a protocol, in every argument that has the label
- * {@code PROTOCOL}. The spec, the proof or a model's module of a protocol becomes the name of that
- * protocol. Any other module, and one with its own configuration, becomes {@code --spec} if the
- * verb has that option. Otherwise the file stays, and the verb names another one to use.
+ * {@code PROTOCOL}. A protocol's spec becomes the name of that protocol, and so does another of its
+ * modules if the verb checks that module. Any other module, and one with its own configuration,
+ * becomes {@code --spec} if the verb has that option. Otherwise the file stays, and the verb names
+ * another one to use.
  */
 final class SpecArgument {
 
@@ -77,7 +78,7 @@ final class SpecArgument {
       boolean takesSpec = verb.optionsMap().containsKey(SPEC);
       Optional<String> protocol =
           takesProtocol && value.endsWith(".tla")
-              ? protocolOf(value, takesSpec, wantsModule, catalog)
+              ? protocolOf(value, verb, wantsModule, catalog)
               : Optional.empty();
       if (protocol.isPresent()) {
         rewritten.add((option == null ? "" : names.get(start) + "=") + protocol.get());
@@ -92,7 +93,8 @@ final class SpecArgument {
   }
 
   private static Optional<String> protocolOf(
-      String file, boolean takesSpec, boolean wantsModule, Supplier<Catalog> loader) {
+      String file, CommandSpec verb, boolean wantsModule, Supplier<Catalog> loader) {
+    boolean takesSpec = verb.optionsMap().containsKey(SPEC);
     try {
       Path module = Path.of(file).toAbsolutePath();
       if (!SpecOptions.isInProtocolFolder(module)
@@ -104,7 +106,7 @@ final class SpecArgument {
         Optional<Path> folder = catalog.folder(protocol);
         if (folder.isPresent()
             && Files.isSameFile(folder.get(), module.getParent())
-            && modules(protocol).anyMatch(name -> module.endsWith(name + ".tla"))) {
+            && modules(protocol, verb.name()).anyMatch(name -> module.endsWith(name + ".tla"))) {
           return Optional.of(protocol.name());
         }
       }
@@ -115,10 +117,20 @@ final class SpecArgument {
     }
   }
 
-  /** Leaves out other modules in the folder, because the protocol's verdict may not cover them. */
-  private static Stream<String> modules(Protocol protocol) {
-    return Stream.concat(
-        Stream.of(protocol.spec(), protocol.proofModule()),
-        protocol.models().stream().map(Model::module));
+  /**
+   * Returns the modules that a verb's verdict on a protocol covers by default. For any other
+   * module, such as that of the twins in {@code validate}, the verdict would be about another spec.
+   */
+  private static Stream<String> modules(Protocol protocol, String verb) {
+    Stream<Model> models =
+        protocol.models().stream().filter(model -> model.time() == Model.Time.CI);
+    Stream<String> others =
+        switch (verb) {
+          case "check", "verify" -> models.map(Model::module);
+          case "conform" -> models.filter(Model::conform).map(Model::module);
+          case "prove" -> Stream.of(protocol.proofModule());
+          default -> Stream.empty();
+        };
+    return Stream.concat(Stream.of(protocol.spec()), others);
   }
 }

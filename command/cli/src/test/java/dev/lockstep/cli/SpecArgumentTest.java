@@ -72,6 +72,13 @@ final class SpecArgumentTest {
     "site out --protocol ~TwoPhaseCommit.tla, site out --protocol=two-phase-commit",
     "new a/b --like=~TwoPhaseCommit.tla, new a/b --like=two-phase-commit",
     "check ~MCTwoPhaseCommit.tla --config C, check --spec ~MCTwoPhaseCommit.tla --config C",
+    "check ~TwoPhaseCommitTwins.tla, check two-phase-commit",
+    "validate ~TwoPhaseCommitTwins.tla log, validate --spec ~TwoPhaseCommitTwins.tla log",
+    "simulate ~TwoPhaseCommitTwins.tla, simulate --spec ~TwoPhaseCommitTwins.tla",
+    "prove ~TwoPhaseCommitTwins.tla, prove --spec ~TwoPhaseCommitTwins.tla",
+    "conform ~TwoPhaseCommitTwins.tla, conform ~TwoPhaseCommitTwins.tla",
+    "conform ~TwoPhaseCommitProof.tla, conform ~TwoPhaseCommitProof.tla",
+    "check ~MCTwoPhaseCommitLiveness.tla, check --spec ~MCTwoPhaseCommitLiveness.tla",
     "check ~AtomicCommit.tla, check --spec ~AtomicCommit.tla",
     "check ~Missing.tla, check --spec ~Missing.tla"
   })
@@ -102,6 +109,17 @@ final class SpecArgumentTest {
   @ValueSource(strings = {"list", "simulate", "verify"})
   void a_protocol_beside_a_spec_is_rejected(String verb) {
     run(verb + " ~M.tla raft").assertBadInput().contains("exclude each other");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "verify", "simulate", "prove"})
+  void a_second_spec_is_rejected(String verb) {
+    run(verb + " ~M.tla ~N.tla").assertBadInput().contains("only one spec");
+  }
+
+  @Test
+  void an_option_for_protocols_is_answered_with_those_for_a_spec() {
+    run("simulate ~M.tla --steps 10").assertBadInput().contains("--steps needs", "--max-length");
   }
 
   @ParameterizedTest

@@ -38,10 +38,13 @@ public final class UsageHints {
           new Suggestion("Does its code match its spec?", "lockstep conform 2pc"),
           new Suggestion("What does a run look like?", "lockstep simulate raft --show"));
 
+  /** The error for a command line with several specs. */
+  public static final String ONE_SPEC = "this verb takes only one spec; run it once for each file";
+
   /** The hint for a module that the user may have meant as a protocol. */
   public static final String PROTOCOL_FOLDER =
-      "A module means a protocol if a models.json beside it names it, and LOCKSTEP_SPECS names"
-          + " the folder two levels up.";
+      "For a protocol, give its name or the spec that its models.json names. LOCKSTEP_SPECS must"
+          + " name the folder two levels above your own protocol.";
 
   private UsageHints() {}
 

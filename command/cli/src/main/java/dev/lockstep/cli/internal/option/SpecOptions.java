@@ -68,7 +68,11 @@ public final class SpecOptions {
       String name = UsageHints.mainName(option);
       if (!allowed.contains(name)) {
         throw InputException.of(name + " needs a protocol of the catalog")
-            .hint(UsageHints.ownSpec(toArguments()));
+            .hint(
+                (supported.length == 0
+                        ? ""
+                        : "With a spec, you can give " + String.join(", ", supported) + ".\n  ")
+                    + UsageHints.ownSpec(toArguments()));
       }
     }
   }
@@ -130,6 +134,9 @@ public final class SpecOptions {
    */
   public Optional<SpecSource> sourceInsteadOf(Optional<String> protocol)
       throws InputException, SpecException {
+    rejectIf(
+        isGiven() && protocol.filter(name -> name.endsWith(".tla")).isPresent(),
+        UsageHints.ONE_SPEC);
     if (protocol.isPresent() == isGiven()) {
       throw InputException.of(
               protocol.isPresent()
