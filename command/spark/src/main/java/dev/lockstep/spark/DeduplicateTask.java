@@ -3,16 +3,24 @@ package dev.lockstep.spark;
 import dev.lockstep.evaluator.internal.store.HashIndex;
 import dev.lockstep.spark.Exchange.Channel;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import scala.Tuple2;
 
 /**
  * Decides which claims of some owners are new states. Among the claims of a fingerprint that has
  * not been visited, the one with the least producer and index wins. That is the state that a local
  * search with one worker keeps, which matters under a view or a symmetry.
+ *
+ * @param copiesLast whether the task also sends the visited fingerprints of its last input, so that
+ *     later tasks have one input less to open
  */
-record DeduplicateTask(int firstOwner, int endOwner) implements Task {
+record DeduplicateTask(int firstOwner, int endOwner, boolean copiesLast) implements Task {
 
   private static final int INITIAL_CAPACITY = 1 << 12;
+  private static final int FILTER_WORDS = 1 << 14;
 
   /** The id of a claim whose fingerprint was visited in an earlier level. */
   private static final long VISITED = -1;
@@ -41,11 +49,18 @@ record DeduplicateTask(int firstOwner, int endOwner) implements Task {
     };
   }
 
-  private static Steps decide(int owner, TaskIo io, Frontier.WinnerWriter winners, Report report) {
+  private Steps decide(int owner, TaskIo io, Frontier.WinnerWriter winners, Report report) {
     FingerprintStream claims =
         new FingerprintStream(io.open(Channel.CLAIMS, owner), FingerprintStream.CLAIM_WIDTH);
-    FingerprintStream visited =
-        new FingerprintStream(io.open(Channel.VISITED, owner), FingerprintStream.VISITED_WIDTH);
+    List<Iterator<Tuple2<Long, byte[]>>> inputs = new ArrayList<>(io.open(Channel.VISITED, owner));
+    if (copiesLast) {
+      List<Tuple2<Long, byte[]>> last = new ArrayList<>();
+      inputs.removeLast().forEachRemaining(last::add);
+      last.forEach(
+          message -> io.send(Channel.VISITED, owner, Exchange.position(message), message._2()));
+      inputs.add(last.iterator());
+    }
+    FingerprintStream visited = new FingerprintStream(inputs, FingerprintStream.VISITED_WIDTH);
     return () -> {
       long limit = claims.nextLimit();
       Range range = new Range();
@@ -64,6 +79,10 @@ record DeduplicateTask(int firstOwner, int endOwner) implements Task {
   /** The first claim of each fingerprint in a range. */
   private static final class Range {
     private final HashIndex indexes = new HashIndex(4 * INITIAL_CAPACITY);
+
+    /** A Bloom filter of the claims, which spares most visited fingerprints the larger table. */
+    private final long[] filter = new long[FILTER_WORDS];
+
     private long[] fingerprints = new long[INITIAL_CAPACITY];
     private long[] ids = new long[INITIAL_CAPACITY];
     private int size;
@@ -80,6 +99,7 @@ record DeduplicateTask(int firstOwner, int endOwner) implements Task {
           ids = Arrays.copyOf(ids, 2 * size);
         }
         indexes.add(claims[i]);
+        filter[word(claims[i])] |= bits(claims[i]);
         fingerprints[size] = claims[i];
         ids[size++] = claims[i + 1];
       }
@@ -87,11 +107,22 @@ record DeduplicateTask(int firstOwner, int endOwner) implements Task {
 
     void exclude(long[] visited, int from, int to) {
       for (int i = from; i < to; i++) {
-        int index = indexes.indexOf(visited[i]);
-        if (index != HashIndex.ABSENT) {
-          ids[index] = VISITED;
+        if ((bits(visited[i]) & ~filter[word(visited[i])]) == 0) {
+          int index = indexes.indexOf(visited[i]);
+          if (index != HashIndex.ABSENT) {
+            ids[index] = VISITED;
+          }
         }
       }
+    }
+
+    private static int word(long fingerprint) {
+      return (int) (fingerprint >>> 12) & (FILTER_WORDS - 1);
+    }
+
+    /** Returns the mask for the lowest 12 bits. A shift uses only six bits of its distance. */
+    private static long bits(long fingerprint) {
+      return (1L << (int) fingerprint) | (1L << (int) (fingerprint >>> 6));
     }
 
     void send(TaskIo io, Frontier.WinnerWriter winners) {

@@ -22,13 +22,13 @@ final class RoundPlanner {
    * The first states are slow on every machine, until the JIT compiler has run. So one task may
    * spend the time of this many narrow levels before any level counts as wide.
    */
-  private static final int WARM_UP_LEVELS = 15;
+  private static final int WARM_UP_LEVELS = 8;
 
   /** The approximate time in which an owner compares one visited fingerprint with its claims. */
   private static final double SCAN_NANOS = 10;
 
   /** An owner takes milliseconds to open its inputs, however small they are. */
-  private static final int MAX_OWNERS_PER_TASK = 8;
+  private static final int MAX_OWNERS_PER_TASK = 4;
 
   /** The guess for the time of a state, before any has been measured. */
   private static final double INITIAL_STATE_NANOS = 500_000;
@@ -63,6 +63,11 @@ final class RoundPlanner {
     return (long) Math.ceil(Math.max(narrowNanos, warmUpNanos()) / stateNanos);
   }
 
+  /** Returns whether the other executors should run a narrow task too, to compile its code. */
+  boolean isWarmingUp() {
+    return warmUpNanos() > narrowNanos;
+  }
+
   /** Returns the time that is left for the warm-up. */
   private long warmUpNanos() {
     return WARM_UP_LEVELS * narrowNanos - spentNanos;
@@ -70,7 +75,7 @@ final class RoundPlanner {
 
   /** Returns the number of states after which a narrow round ends. */
   long maxStates(long distinct) {
-    double usual = warmUpNanos() > narrowNanos ? warmUpNanos() : NARROW_ROUND_NANOS;
+    double usual = isWarmingUp() ? warmUpNanos() : NARROW_ROUND_NANOS;
     double nanos = Math.max(usual, distinct * READ_NANOS * WORK_PER_READ);
     return (long) Math.ceil(nanos / stateNanos);
   }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,16 +32,26 @@ import scala.Tuple2;
 final class Rounds implements AutoCloseable {
 
   /**
-   * The number of rounds after which a checkpoint is due. Each round since the last one is an input
-   * of every owner, keeps its shuffles on disk, and may be repeated after a failure.
+   * The number of rounds after which a checkpoint is due. Each round since the last one keeps its
+   * shuffles on disk, and may be repeated after a failure.
    */
   private static final int MAX_ROUNDS = 12;
+
+  /** The number of fingerprints that an owner copies in the time in which it opens an input. */
+  private static final long MAX_COPIED_FINGERPRINTS = 1 << 16;
 
   /** The number of states that the origin of a state can refer to. */
   private static final long MAX_STATES = Long.MAX_VALUE / PredecessorLog.MAX_SUCCESSORS;
 
-  /** The RDDs with the frontier's candidates, and with its winners and their fingerprints. */
-  private record Output(RDD<Tuple2<Long, byte[]>> candidates, RDD<Tuple2<Long, byte[]>> winners) {}
+  /**
+   * The RDDs with the frontier's candidates, and with its winners and their fingerprints.
+   *
+   * @param earlierStates the number of visited fingerprints that earlier outputs have
+   */
+  private record Output(
+      RDD<Tuple2<Long, byte[]>> candidates,
+      RDD<Tuple2<Long, byte[]>> winners,
+      long earlierStates) {}
 
   private final SparkBackend spark;
   private final JavaSparkContext context;
@@ -51,7 +62,7 @@ final class Rounds implements AutoCloseable {
   private final ExecutorModel.Reference model;
   private final UUID id = UUID.randomUUID();
 
-  /** The latest snapshot, if there is one, and the output of each round since then. */
+  /** The latest snapshot, if there is one, and the later outputs that no round has copied. */
   private final List<Output> outputs = new ArrayList<>();
 
   /** The directories of the rounds since the latest snapshot. */
@@ -91,6 +102,9 @@ final class Rounds implements AutoCloseable {
     if (report.stateFinding != null && report.innerLevels == 0) {
       // The steps from a level with a violation depend on how the level was divided.
       report.generated = 0;
+    }
+    if (output.earlierStates() < state.distinct()) {
+      outputs.removeLast();
     }
     outputs.add(output);
     state.advance(report);
@@ -138,20 +152,34 @@ final class Rounds implements AutoCloseable {
     planner.record(report);
   }
 
-  private Output narrow(Expansion.Round round) {
+  private Output narrow(Expansion.Round round) throws IOException {
     List<Input> inputs = new ArrayList<>(inputs(state.frontier.producers()));
     IntStream.range(0, exchange.partitions()).forEach(owner -> inputs.addAll(visited(owner)));
-    Task task =
-        new NarrowTask(
-            round, state.frontier, planner.maxWidth(), planner.maxStates(state.distinct()));
-    RDD<Tuple2<Long, byte[]>> sent = stage(1, index -> new TaskRdd.Plan(task, inputs));
-    return new Output(sent, sent);
+    List<TaskRdd.Plan> plans =
+        new ArrayList<>(List.of(new TaskRdd.Plan(narrowTask(round), inputs)));
+    int copies = planner.isWarmingUp() ? spark.executors() - 1 : 0;
+    if (copies > 0) {
+      // The copies have their own directory, so that they cannot replace the origins.
+      Task copy = new Task.WarmUp(narrowTask(newRound(/* generates= */ true)));
+      plans.addAll(Collections.nCopies(copies, new TaskRdd.Plan(copy, inputs)));
+    }
+    RDD<Tuple2<Long, byte[]>> sent = stage(plans.size(), plans::get);
+    return new Output(sent, sent, state.distinct());
+  }
+
+  private Task narrowTask(Expansion.Round round) {
+    return new NarrowTask(
+        round, state.frontier, planner.maxWidth(), planner.maxStates(state.distinct()));
   }
 
   private Output wide(Expansion.Round round, int tasks) {
     RDD<Tuple2<Long, byte[]>> produced = produce(round, tasks);
     int owners = exchange.partitions();
     int groups = planner.deduplicators(tasks, state.distinct(), owners);
+    long earlier = outputs.getLast().earlierStates();
+    // The last output is the snapshot if no round is unsaved.
+    boolean copiesLast =
+        !unsaved.isEmpty() && state.distinct() - earlier <= MAX_COPIED_FINGERPRINTS * owners;
     return new Output(
         produced,
         stage(
@@ -164,8 +192,9 @@ final class Rounds implements AutoCloseable {
                 inputs.addAll(visited(owner));
                 inputs.add(new Input(produced, exchange.index(Channel.CLAIMS, owner)));
               }
-              return new TaskRdd.Plan(new DeduplicateTask(first, end), inputs);
-            }));
+              return new TaskRdd.Plan(new DeduplicateTask(first, end, copiesLast), inputs);
+            }),
+        copiesLast ? earlier : state.distinct());
   }
 
   private RDD<Tuple2<Long, byte[]>> produce(Expansion.Round round, int tasks) {
@@ -253,7 +282,7 @@ final class Rounds implements AutoCloseable {
   private void loadSnapshot() {
     TaskRdd loaded =
         Snapshot.load(context.sc(), exchange, check.directory().resolve(state.snapshot));
-    outputs.add(new Output(loaded, loaded));
+    outputs.add(new Output(loaded, loaded, 0));
   }
 
   private void deleteUnusedDirectories() throws IOException {

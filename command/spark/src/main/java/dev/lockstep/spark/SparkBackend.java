@@ -107,6 +107,12 @@ final class SparkBackend implements CheckBackend, AutoCloseable {
     return conf.getInt(PARTITIONS, Math.max(least, context().defaultParallelism()));
   }
 
+  /** Returns the number of executors that have registered, or 1 if there is none. */
+  int executors() throws IOException {
+    // The driver is among them.
+    return Math.max(1, context().sc().statusTracker().getExecutorInfos().length - 1);
+  }
+
   /** Returns a new thread in which Spark may be called. */
   Thread newThread(Runnable work) {
     return Thread.ofPlatform()
@@ -143,6 +149,8 @@ final class SparkBackend implements CheckBackend, AutoCloseable {
             .setIfMissing("spark.ui.showConsoleProgress", "false")
             // A level takes less time than Spark would wait for a better executor.
             .setIfMissing("spark.locality.wait", "0")
+            // A stage reads from all executors, and each attempt may notice only one lost one.
+            .setIfMissing("spark.stage.maxConsecutiveAttempts", "16")
             // Below this number of partitions, each task would create a file for each of them.
             .setIfMissing("spark.shuffle.sort.bypassMergeThreshold", "0")
             // Kryo, which many clusters choose for all applications, cannot write records.

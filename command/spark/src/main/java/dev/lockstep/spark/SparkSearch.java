@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Narrow levels share a round, in which one {@link NarrowTask} searches alone.
  *
  * <p>All data is the output of shuffles, which Spark stores on disk and computes again if it is
- * lost. Each round adds its fingerprints as another sorted sequence. A {@link Snapshot} merges the
- * sequences from time to time, and cuts the lineage.
+ * lost. Each round adds its fingerprints as another sorted sequence, and takes over the previous
+ * output if that is small. A {@link Snapshot} merges the sequences from time to time, and cuts the
+ * lineage.
  *
  * <p>TLC orders strings by their first appearance in a process. Fingerprints and {@code CHOOSE}
  * depend on that order, so a search in which a task creates a string is refused.

@@ -17,6 +17,15 @@ interface Task extends Serializable {
     boolean advance() throws IOException;
   }
 
+  /** Runs a task and discards its messages, so that an executor loads and compiles its code. */
+  record WarmUp(Task task) implements Task {
+    @Override
+    public Steps start(TaskIo io) throws IOException {
+      io.discardOutput();
+      return task.start(io);
+    }
+  }
+
   /** Begins the work on an executor. */
   Steps start(TaskIo io) throws IOException;
 }

@@ -24,6 +24,7 @@ final class TaskIo implements Iterator<Tuple2<Long, byte[]>> {
   private final TaskContext context;
   private final MessageQueue output = new MessageQueue();
   private Task.@Nullable Steps steps;
+  private boolean discardsOutput;
 
   TaskIo(
       Exchange exchange,
@@ -58,7 +59,13 @@ final class TaskIo implements Iterator<Tuple2<Long, byte[]>> {
   }
 
   void send(Channel channel, int partition, long position, byte[] content) {
-    output.add(exchange.message(channel, partition, position, content));
+    if (!discardsOutput) {
+      output.add(exchange.message(channel, partition, position, content));
+    }
+  }
+
+  void discardOutput() {
+    discardsOutput = true;
   }
 
   /** Registers the release of a resource. It also runs if the task fails or is killed. */

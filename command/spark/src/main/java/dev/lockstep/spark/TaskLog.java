@@ -16,8 +16,9 @@ import org.apache.spark.scheduler.SparkListenerTaskEnd;
 /**
  * Writes a line for each task that has succeeded, from which a benchmark computes the work and the
  * skew. A line has the stage, the times of the launch and the end in milliseconds, the task's
- * processor time in nanoseconds, the bytes that it has fetched and written, and the processor time
- * of the driver so far. Spark calls a listener from one thread.
+ * processor time in nanoseconds, the bytes that it has fetched and written, the processor time of
+ * the driver so far, and the milliseconds of garbage collection during the task. Spark calls a
+ * listener from one thread.
  */
 final class TaskLog extends SparkListener {
 
@@ -40,7 +41,8 @@ final class TaskLog extends SparkListener {
         metrics.executorCpuTime() + metrics.executorDeserializeCpuTime(),
         metrics.shuffleReadMetrics().totalBytesRead() + metrics.inputMetrics().bytesRead(),
         metrics.shuffleWriteMetrics().bytesWritten(),
-        system.getProcessCpuTime()
+        system.getProcessCpuTime(),
+        metrics.jvmGCTime()
       };
       out.println(String.join(" ", LongStream.of(columns).mapToObj(Long::toString).toList()));
     }
