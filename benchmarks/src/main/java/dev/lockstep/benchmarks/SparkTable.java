@@ -4,9 +4,9 @@ import dev.lockstep.benchmarks.TimedCommand.Finished;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,9 +26,14 @@ final class SparkTable {
   private static final int MACHINES = 32;
   private static final double BYTES_PER_SECOND = 1e9 / 8;
   private static final double STAGE_SECONDS = 0.01;
-  private static final int LARGER = 100;
+  private static final double LAUNCH_SECONDS = 0.001;
+  private static final int MEASURED_EXECUTORS = 2;
 
-  /** A line of the log of tasks. The times are in seconds. */
+  /**
+   * A line of the log of tasks. The times are in seconds.
+   *
+   * @param processor the task's processor time, with that of the garbage collector
+   */
   private record Task(
       long stage, double launch, double end, double processor, long bytes, double driver) {
 
@@ -38,7 +43,7 @@ final class SparkTable {
           columns[0],
           columns[1] / 1e3,
           columns[2] / 1e3,
-          columns[3] / 1e9,
+          columns[3] / 1e9 + columns[7] / 1e3,
           columns[4] + columns[5],
           columns[6] / 1e9);
     }
@@ -55,7 +60,7 @@ final class SparkTable {
     ResultTable table =
         new ResultTable(
             "model | states | local | on Spark | **ratio** | **driver's share** | bytes per state"
-                + " | skew | **projected speed-up** | for a larger model | pays from");
+                + " | skew | **projected speed-up** | with start-up | pays from");
     table.measuredWith("Spark 4.3.0");
     for (String model :
         Objects.requireNonNullElse(System.getenv("SPARK_MODELS"), MODELS).split(",", -1)) {
@@ -85,37 +90,52 @@ final class SparkTable {
     long states = Long.parseLong(counts(local).getFirst());
     List<Task> tasks = Files.readAllLines(log).stream().map(Task::parse).toList();
 
-    // The first task loads the model, so it belongs to the start-up.
-    Task first = tasks.getFirst();
-    Collection<List<Task>> stages =
-        tasks.stream().skip(1).collect(Collectors.groupingBy(Task::stage)).values();
-    double serial = idleSeconds(tasks) + STAGE_SECONDS * stages.size();
+    // The first stage loads the model, so it belongs to the start-up.
+    long firstStage = tasks.getFirst().stage();
+    Task started = tasks.stream().filter(task -> task.stage() == firstStage).toList().getLast();
+    Map<Long, List<Task>> stages =
+        tasks.stream()
+            .filter(task -> task.stage() != firstStage)
+            .collect(Collectors.groupingBy(Task::stage));
+    double scheduling = idleSeconds(tasks);
     double slowest = 0;
     double average = 0;
-    for (List<Task> stage : stages) {
+    for (List<Task> stage : stages.values()) {
       var seconds = stage.stream().mapToDouble(Task::projected).summaryStatistics();
-      if (stage.size() == 1) {
-        serial += seconds.getMax();
-      } else {
-        slowest += seconds.getMax();
-        average += seconds.getAverage();
-      }
+      scheduling += STAGE_SECONDS + LAUNCH_SECONDS * stage.size();
+      slowest += seconds.getMax();
+      average += seconds.getAverage();
     }
-    double alone = local.time().elapsed();
-    double fixed = serial + 2 * (first.end() - submitted);
-    double driver = tasks.getLast().driver() - first.driver();
+    double alone = local.time().processor();
+    double total = spark.time().processor();
+    double driver = tasks.getLast().driver();
+    double outsideTasks = total - driver - tasks.stream().mapToDouble(Task::processor).sum();
+    double startUp = started.end() - submitted + outsideTasks / MEASURED_EXECUTORS;
     table.row(
         model.replace('/', ' '),
         states,
         local.time(),
         spark.time(),
-        spark.time().processor() / local.time().processor(),
-        ResultTable.rounded(100 * driver / spark.time().processor()) + " %",
+        total / alone,
+        ResultTable.rounded(100 * (driver - started.driver()) / total) + " %",
         tasks.stream().mapToLong(Task::bytes).sum() / states,
-        average == 0 ? "" : slowest / average,
-        alone / (serial + slowest),
-        LARGER * alone / (serial + LARGER * slowest),
-        slowest < alone ? ResultTable.rounded(fixed / (1 - slowest / alone)) + " s" : "never");
+        slowest / average,
+        alone / (scheduling + slowest),
+        alone / (startUp + scheduling + slowest),
+        breakEven(alone, states, startUp + scheduling, slowest));
+  }
+
+  /**
+   * Returns the size from which the cluster is faster. In a larger model, all tasks are assumed to
+   * grow with the local time. In a smaller one, they are not assumed to shrink.
+   */
+  private static String breakEven(double alone, long states, double fixed, double tasks) {
+    if (tasks >= alone) {
+      return "never";
+    }
+    double seconds = Math.max(fixed + tasks, fixed / (1 - tasks / alone));
+    return "%s s, %s states"
+        .formatted(ResultTable.rounded(seconds), ResultTable.rounded(states * seconds / alone));
   }
 
   /** Returns the time between the first and the last task in which no task was running. */
