@@ -1,6 +1,7 @@
 package dev.lockstep.validation;
 
 import static dev.lockstep.trace.internal.values.ValueParts.entries;
+import static dev.lockstep.trace.internal.values.ValueParts.isNone;
 
 import dev.lockstep.formats.internal.PrintedValues;
 import dev.lockstep.trace.LoggedValue;
@@ -29,9 +30,6 @@ import java.util.stream.Stream;
  */
 final class LooseComparison {
 
-  private static final Pattern NONE =
-      Pattern.compile(
-          "(?i)|<?nil>?|null|none|nothing|nobody|no_?(?:one|val|value)|undefined|Optional\\.empty");
   private static final Pattern ENUM_CONSTANT = Pattern.compile("[A-Z][A-Z0-9_]++");
   private static final Pattern PUNCTUATION = Pattern.compile("^[\\s\"']++|[\\s\"',;]{1,9}$");
   private static final Pattern GROUPED =
@@ -156,10 +154,6 @@ final class LooseComparison {
     return TIME.matcher(Long.toString(large)).matches()
         || (large != (int) large
             && Math.abs((long) value * Long.signum(large) - LATE_TIME) < LATE_TIME / 10);
-  }
-
-  private static boolean isNone(TlaValue value) {
-    return !ValueParts.isCompound(value) && NONE.matcher(LoggedValue.keyText(value)).matches();
   }
 
   private static boolean textResembles(String written, TlaValue value) {

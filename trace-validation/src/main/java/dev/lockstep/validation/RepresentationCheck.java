@@ -5,6 +5,7 @@ import dev.lockstep.mapping.internal.translation.SpecWords;
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.Patterns;
+import dev.lockstep.observation.internal.OmittedDefaults;
 import dev.lockstep.observation.internal.ShownValues;
 import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.tlc.ActionCall;
@@ -19,9 +20,11 @@ import dev.lockstep.trace.Change;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.ValuePattern;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -57,6 +60,7 @@ final class RepresentationCheck {
 
   private final Spec spec;
   private final Observations observations;
+  private final OmittedDefaults defaults;
   private final Set<LoggedCall> tooWide = new HashSet<>();
   private final Map<LoggedCall, List<LoggedCall>> wideReadings = new HashMap<>();
 
@@ -68,8 +72,11 @@ final class RepresentationCheck {
   private @Nullable TraceException firstDifference;
   private Optional<String> doubt = Optional.empty();
 
-  RepresentationCheck(Spec spec, Observations observations) {
+  RepresentationCheck(Spec spec, Observations observations, List<SpecState> initialStates) {
     this.spec = spec;
+    this.defaults =
+        new OmittedDefaults(
+            spec, initialStates, LooseComparison::resembles, /* arraysMayBeMaps= */ false);
     this.observations = observations;
   }
 
@@ -100,6 +107,19 @@ final class RepresentationCheck {
     }
     if (!recognised.keySet().containsAll(wideReadings.keySet())) {
       noteUntriedReadings(event);
+    }
+  }
+
+  /** Throws if the header's start values, which lead to {@code start}, omit keys of a function. */
+  void examineStart(String file, TraceHeader header, SpecState start) throws TraceException {
+    for (Place place : header.start().keySet()) {
+      if (defaults.lacksKeys(place.variable(), start.get(place.variable()))) {
+        throw LogErrors.at(
+            file,
+            header.line(),
+            "the start value of %s lacks keys that it always has in the spec; give all keys, or give each as a place VARIABLE/KEY so that the others keep their initial values"
+                .formatted(place.variable()));
+      }
     }
   }
 
@@ -173,7 +193,7 @@ final class RepresentationCheck {
   }
 
   private void take(LoggedCall call, LoggedCall reading, Reached source, Set<Reached> targets) {
-    LooseFilter filter = new LooseFilter(call, new EventFilter(reading), recognised);
+    LooseFilter filter = new LooseFilter(call, new EventFilter(reading), recognised, defaults);
     for (SpecStep step : steps(source.state(), filter, reading.equals(call) ? null : reading)) {
       Optional<String> difference =
           step.calls().stream()
@@ -208,7 +228,8 @@ final class RepresentationCheck {
     }
     try {
       LooseFilter loose =
-          new LooseFilter(call, new EventFilter(LoggedCall.of(call.action())), recognised);
+          new LooseFilter(
+              call, new EventFilter(LoggedCall.of(call.action())), recognised, defaults);
       new InstanceSampler(spec)
           .near(state, new LoggedCall(call.action(), Optional.of(likely), call.like())).stream()
               .filter(near -> loose.wants(near.name(), near.arguments()))
@@ -313,30 +334,91 @@ final class RepresentationCheck {
           claim.kind() == Claim.Kind.BEFORE
               ? old
               : LooseComparison.at(claim.place(), after.get(claim.place().variable()));
-      if (there.isEmpty() || !holds(claim, old, there.get())) {
+      SpecState state = claim.kind() == Claim.Kind.BEFORE ? before : after;
+      if (there.isPresent() && holds(claim, old, there.get())) {
+        differences.add(describe(claim.place().toString(), claim.pattern(), there.get()));
+      } else if (!claim.kind().counts()
+          && claim.pattern() instanceof ValuePattern.Is(LoggedValue logged)
+          && Stream.of(logged, LooseComparison.reading(logged))
+              .anyMatch(reading -> defaults.matches(reading, claim.place(), state))) {
+        differences.add(describeOmission(claim.place(), logged, there));
+      } else {
         return false;
       }
-      differences.add(describe(claim.place().toString(), claim.pattern(), there.get()));
     }
     for (Map.Entry<String, List<Change>> delta : event.delta().entrySet()) {
       SortedMap<String, List<Change>> changes = new TreeMap<>(Map.ofEntries(delta));
       if (!agreesExactly(TraceEvent.ANY.withDelta(changes), before, after)) {
         TlaValue both =
             TlaValue.sequence(List.of(after.get(delta.getKey()), before.get(delta.getKey())));
-        if (Stream.<UnaryOperator<LoggedValue>>of(
-                LooseComparison::reading, value -> LooseComparison.asWrittenIn(both, value))
-            .map(
-                reading ->
-                    delta.getValue().stream().map(change -> reread(change, reading)).toList())
+        if (Stream.<UnaryOperator<Change>>of(
+                change -> reread(change, LooseComparison::reading),
+                change -> reread(change, value -> LooseComparison.asWrittenIn(both, value)),
+                change -> withDefaults(change, delta.getKey(), before, after))
+            .map(reading -> delta.getValue().stream().map(reading).toList())
             .map(read -> TraceEvent.ANY.withDelta(new TreeMap<>(Map.of(delta.getKey(), read))))
             .noneMatch(read -> agreesExactly(read, before, after))) {
           return false;
         }
         differences.add(
-            "a change of " + delta.getKey() + " does not write a value as the spec does");
+            "a change of "
+                + delta.getKey()
+                + " does not write a value as the spec does; log all its keys and fields, and set a"
+                + " default value instead of removing a key");
       }
     }
     return true;
+  }
+
+  /** Rewrites a change that omits or removes default entries as one that writes them. */
+  private Change withDefaults(Change change, String variable, SpecState before, SpecState after) {
+    List<String> path = new ArrayList<>(change.path());
+    LoggedValue logged =
+        change.arguments().isEmpty()
+            ? new LoggedValue.Fields(new TreeMap<>())
+            : change.arguments().getLast();
+    switch (change.operator()) {
+      case UPDATE, CLEAR -> {}
+      case SET_KEY -> path.add(ValueParts.keyText(change.arguments().getFirst()));
+      case REMOVE_KEY -> {
+        path.add(ValueParts.keyText(logged));
+        logged = new LoggedValue.Nothing();
+      }
+      default -> {
+        SpecState state = change.operator() == Change.Operator.REMOVE_ELEMENT ? before : after;
+        Collection<TlaValue> elements =
+            ValueParts.elements(ValueParts.at(state.get(variable), path).orElse(null));
+        return new Change(
+            change.operator(),
+            path,
+            change.arguments().stream().map(one -> completed(one, elements)).toList());
+      }
+    }
+    Optional<TlaValue> there = ValueParts.at(after.get(variable), path);
+    return there.isPresent()
+            && defaults.matches(logged, Place.of(variable, path.toArray(String[]::new)), after)
+        ? new Change(Change.Operator.UPDATE, path, List.of(LoggedValue.of(there.get())))
+        : change;
+  }
+
+  private LoggedValue completed(LoggedValue logged, Collection<TlaValue> candidates) {
+    return candidates.stream()
+        .filter(one -> defaults.matches(logged, one))
+        .findFirst()
+        .map(LoggedValue::of)
+        .orElse(logged);
+  }
+
+  private static String describeOmission(
+      Place place, LoggedValue logged, Optional<TlaValue> there) {
+    String found = place + " is logged as " + Observations.cut(logged);
+    return there.isEmpty()
+        ? found + ", but the spec has no such key; observe the whole map, or its domain(...)"
+        : found
+            + ", which omits default values of the spec's "
+            + Observations.cut(LoggedValue.of(there.get()))
+            + "; log them too, as with getOrDefault, or observe only the keys that are present,"
+            + " each as a place VARIABLE/KEY, in the log or in a mapping's \"variables\"";
   }
 
   private static Change reread(Change change, UnaryOperator<LoggedValue> reading) {
@@ -382,6 +464,10 @@ final class RepresentationCheck {
           case TlaValue ignored
               when logged instanceof LoggedValue.Items && !ValueParts.isCompound(value) ->
               "map the element, as in FIELD.0";
+          case TlaValue ignored
+              when logged instanceof LoggedValue.Fields fields
+                  && fields.values().size() < ValueParts.entries(value).size() ->
+              "map the fields that are present with the pattern \"with\"";
           case TlaValue.Int ignored ->
               "add \"types\": {\"FIELD\": \"integer\"} to the mapping's layout";
           case TlaValue.Bool ignored ->
@@ -412,7 +498,10 @@ final class RepresentationCheck {
 
   /** Selects those instances of a reading that resemble the call, and notes them. */
   private record LooseFilter(
-      LoggedCall call, EventFilter reading, Map<LoggedCall, Boolean> recognised)
+      LoggedCall call,
+      EventFilter reading,
+      Map<LoggedCall, Boolean> recognised,
+      OmittedDefaults defaults)
       implements ActionFilter {
 
     @Override
@@ -438,8 +527,7 @@ final class RepresentationCheck {
                       .allMatch(
                           index ->
                               logged.get(index) instanceof LoggedValue.Nothing
-                                  || LooseComparison.resembles(
-                                      logged.get(index), values.get(index)))
+                                  || defaults.matches(logged.get(index), values.get(index)))
                   && call.like().entrySet().stream()
                       .allMatch(
                           like ->

@@ -60,9 +60,14 @@ final class StopExplainer {
 
   /** Creates the explainer for a run that starts now and may take {@code budget} in total. */
   StopExplainer(
-      Spec spec, Observations observations, Search search, Duration budget, EventLineIndex lines) {
+      Spec spec,
+      Observations observations,
+      RepresentationCheck representations,
+      Search search,
+      Duration budget,
+      EventLineIndex lines) {
     this.search = search;
-    this.representations = new RepresentationCheck(spec, observations);
+    this.representations = representations;
     this.diagnosis = new EventDiagnoser(SpecWithLatitude.crossChecked(spec), observations, lines);
     this.budget = budget;
   }

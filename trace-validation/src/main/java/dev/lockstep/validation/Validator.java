@@ -202,12 +202,14 @@ public final class Validator {
               schedule,
               sources.size() > 1 && !hasTimes(sources) ? sources : List.of(),
               calls,
-              new RepresentationCheck(spec, observations));
+              new RepresentationCheck(spec, observations, initialStates));
     }
 
     Assessed validate() throws TraceException, SpecException {
       Activity.update(Activity::markPrepared);
-      StopExplainer stops = new StopExplainer(spec, observations, search, options.maxTime(), lines);
+      StopExplainer stops =
+          new StopExplainer(
+              spec, observations, schedule.rejections.check, search, options.maxTime(), lines);
       List<SpecState> starts = starts(sources.getFirst(), header);
       startsOutsideInit =
           !header.start().isEmpty() && !new HashSet<>(initialStates).containsAll(starts);
@@ -344,6 +346,11 @@ public final class Validator {
 
     private Assessed validation(Outcome outcome, StopExplainer stops)
         throws TraceException, SpecException {
+      if (startsOutsideInit && outcome.ending() != Outcome.Ending.EXHAUSTED && !holds(outcome)) {
+        TraceSource first = sources.getFirst();
+        schedule.rejections.check.examineStart(
+            first.name(), header, starts(first, header).getFirst());
+      }
       Optional<Diagnostic> doubt =
           outcome.ending() == Outcome.Ending.EXHAUSTED || holds(outcome)
               ? Optional.empty()

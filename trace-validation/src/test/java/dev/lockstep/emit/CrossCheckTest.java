@@ -19,6 +19,7 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceReader;
 import dev.lockstep.trace.TraceSource;
@@ -94,7 +95,11 @@ class CrossCheckTest {
       Emitter.Run run = log.draw();
       try {
         emitter.emit(List.of(run), Emitter.Values.LOGGED);
+        validate(spec, run);
         runs.add(run);
+      } catch (TraceException e) {
+        // A random mistake may change only the representation, which has no verdict to compare.
+        assertThat(e).hasMessageContaining("Only the representation differs");
       } catch (CannotEmitException e) {
         assertThat(e).hasMessageMatching(".*(an earlier one writes|in another order).*");
       }

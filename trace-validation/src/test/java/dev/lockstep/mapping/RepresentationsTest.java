@@ -80,6 +80,30 @@ class RepresentationsTest {
           """,
           CONFIG);
 
+  /** Total functions, and partial ones: {@code cache} starts empty, and {@code stock} full. */
+  @AutoClose
+  private static final RunSpecs MAPS =
+      TestSpec.runSpecs(
+          """
+          ---- MODULE Maps ----
+          EXTENDS Naturals, TLC
+          CONSTANT Free
+          VARIABLES owner, tries, grid, msgs, cache, stock
+          Job == {"a", "b"}
+          Init == /\\ owner = [j \\in Job |-> Free] /\\ tries = [i \\in 1..2 |-> 0] /\\ msgs = {}
+                  /\\ grid = [j \\in Job |-> [k \\in Job |-> "new"]]
+                  /\\ cache = <<>> /\\ stock = [j \\in Job |-> 0]
+          Take(j) == /\\ owner' = [owner EXCEPT ![j] = "w"] /\\ tries' = [tries EXCEPT ![1] = 1]
+                     /\\ grid' = [grid EXCEPT ![j][j] = "old"] /\\ cache' = (j :> 0) @@ cache
+                     /\\ msgs' = msgs \\cup {[job |-> j, by |-> Free]} /\\ UNCHANGED stock
+          Drop(m) == /\\ owner' = [owner EXCEPT ![m.job] = Free] /\\ msgs' = msgs \\ {m}
+                     /\\ stock' = [j \\in DOMAIN stock \\ {m.job} |-> 0]
+                     /\\ UNCHANGED <<tries, grid, cache>>
+          Next == (\\E j \\in Job : Take(j)) \\/ (\\E m \\in msgs : Drop(m))
+          ====
+          """,
+          CONFIG + " CONSTANT Free = Free");
+
   private static String json(String text) {
     return text.replace('\'', '"') + "\n";
   }
@@ -380,9 +404,75 @@ class RepresentationsTest {
     assertThat(trace(TEXTS, "Texts", event.formatted(action, wrong))).isEqualTo(VIOLATED);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'state':{'owner':%s}             | {'a':'w'}           | {'a':'v'}
+          'state':{'owner':%s}             | {'a':'w'}           | {}
+          'state':{'owner':%s}             | '{a=w}'             | {'a':'w','c':'w'}
+          'state':{'owner':{'a':'w'},%s}   | 'tries/1':1         | 'tries/1':2
+          'state':{'tries':%s}             | {'1':1}             | {'2':0}
+          'state':{'grid':%s}              | {'a':{'a':'old'}}   | {'a':{}}
+          'state':{'grid/%s':{}}           | b                   | a
+          'state':{'msgs':%s}              | [{'job':'a'}]       | [{'by':'Free'}]
+          'state':{'tries/%s':null}        | 2                   | 1
+          'state':{'tries/%s':'Nobody'}    | 2                   | 1
+          'state':{'cache/%s':null}        | b                   | a
+          'state':{%s}                     | 'owner':{'a':'w'}   | 'cache':{}
+          'state':{%s}                     | 'owner':{'a':'w'}   | 'stock':{'a':0}
+          'delta':{'owner':[{'op':'Update','args':[%s]}]}    | {'a':'w'}   | {'b':'w'}
+          'delta':{'msgs':[{'op':'AddElement','args':[%s]}]} | {'job':'a'} | {'job':'b'}
+          },{'action':'Drop','state':{'owner':%s}            | {}          | {'a':'w'}
+          },{'action':'Drop','args':[%s]                     | {'job':'a'} | {'job':'b'}
+          },{'action':'Drop','delta':{'owner':[{'op':'RemoveKey','args':['%s']}]} | a | b
+          },{'action':'Drop','delta':{'msgs':[{'op':'RemoveElement','args':[{'job':'%s'}]}]} | a | b
+          },{'action':'Drop','delta':{'%s':[{'op':'Clear'}]} | owner       | stock
+          """)
+  void omitted_defaults_are_bad_input_and_other_missing_keys_are_violated(
+      String rest, String right, String wrong) throws Exception {
+    String events = ("'action':'Take','args':['a']," + rest).replace(",},{", "}\n{");
+
+    assertThat(trace(MAPS, "Maps", events.formatted(right))).contains(BAD_INPUT);
+    assertThat(trace(MAPS, "Maps", events.formatted(wrong))).startsWith("VIOLATED");
+  }
+
+  @Test
+  void a_mapping_can_observe_the_keys_that_are_present() throws Exception {
+    String byKey =
+        "'name':'op','state':'now'},'variables':{'owner.a':'owner/a','owner.b':'owner/b'";
+    String log = json("{'op':'Take','now':{'owner':{'a':'%s'}}}");
+
+    assertThat(JobLogs.result(MAPS, "'name':'op','state':'now'", log.formatted("w")))
+        .contains(BAD_INPUT, "omits default values", "VARIABLE/KEY");
+    assertThat(JobLogs.result(MAPS, byKey, log.formatted("w"))).isEqualTo(HOLDS);
+    assertThat(JobLogs.result(MAPS, byKey, log.formatted("v"))).isEqualTo(VIOLATED);
+  }
+
+  @Test
+  void a_start_value_that_omits_keys_is_no_violation() throws Exception {
+    String take = "'action':'Take','args':['b'],'state':{'owner/b':'%s'}";
+
+    assertThat(trace(MAPS, "Maps", "'owner':{'const':{'a':'w'}}", take.formatted("w")))
+        .contains("the start value of owner lacks keys");
+    assertThat(trace(MAPS, "Maps", "'owner/a':{'const':'w'}", take.formatted("w")))
+        .isEqualTo(HOLDS);
+    assertThat(trace(MAPS, "Maps", "'stock':{'const':{'a':0}}", take.formatted("v")))
+        .isEqualTo(VIOLATED);
+  }
+
   private static String trace(RunSpecs specs, String module, String event) throws Exception {
+    return trace(specs, module, "", event);
+  }
+
+  private static String trace(RunSpecs specs, String module, String start, String event)
+      throws Exception {
     String log =
-        json("{'lockstep-trace':1,'spec':'%s','constants':{}}\n{%s}".formatted(module, event));
+        json(
+            "{'lockstep-trace':1,'spec':'%s','constants':{},'start':{%s}}\n{%s}"
+                .formatted(module, start, event));
     return JobLogs.result(
         new LogValidator(specs, Mapping.NONE, SearchOptions.DEFAULT)
             .validate("log", () -> Logs.reader(log)));

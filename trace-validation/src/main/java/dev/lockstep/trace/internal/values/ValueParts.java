@@ -9,12 +9,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Takes values apart. Records and sequences count as functions, as they do in TLA+. */
 public final class ValueParts {
 
+  private static final Pattern NONE =
+      Pattern.compile(
+          "(?i)|<?nil>?|null|none|nothing|nobody|no_?(?:one|val|value)|undefined|Optional\\.empty");
+
   private ValueParts() {}
+
+  /** Returns whether {@code value} is a usual name for a missing value, such as {@code Nil}. */
+  public static boolean isNone(TlaValue value) {
+    return !isCompound(value) && NONE.matcher(LoggedValue.keyText(value)).matches();
+  }
+
+  /** Returns the value of a function for {@code key}, or null if there is none. */
+  public static @Nullable TlaValue image(TlaValue value, TlaValue key) {
+    return value instanceof TlaValue.RecordOf record && key instanceof TlaValue.Str name
+        ? record.fields().get(name.value())
+        : (value instanceof TlaValue.FunctionOf function ? function.mappings() : entries(value))
+            .get(key);
+  }
 
   /** Returns whether {@code value} is a function, a record or a sequence. */
   public static boolean isFunction(TlaValue value) {
