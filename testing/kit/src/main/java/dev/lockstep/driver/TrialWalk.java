@@ -8,6 +8,7 @@ import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.kit.internal.LoggedCalls;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.observation.Difference;
+import dev.lockstep.observation.internal.OmittedDefaults;
 import dev.lockstep.paths.Replay;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Conjunct;
@@ -54,6 +55,9 @@ final class TrialWalk {
           "The code may have left the bounds of the model unnoticed. Only "
               + Texts.count(UnboundedRun.MAX_STATES, "state")
               + " outside them were tried; let the adapter show more variables.");
+
+  /** The number of initial states from which default values are inferred. */
+  private static final int MAX_STARTS = 64;
 
   private final TrialContext context;
   private final Implementation code;
@@ -134,6 +138,7 @@ final class TrialWalk {
     }
     context.recordObserved(answer.state().keySet());
     if (!context.fits(answer.state(), state)) {
+      rejectOmittedDefaults(answer, currentStates());
       throw wrongStart(
           answer,
           fitsAnotherStart(answer.state())
@@ -315,6 +320,9 @@ final class TrialWalk {
       leftOpen = true;
       return StepOutcome.LEFT_OPEN;
     }
+    if (targets.isEmpty() && !context.rules(call).acceptsExactly()) {
+      rejectOmittedDefaults(answer, currentStates());
+    }
     if (everywhere.isEmpty()) {
       return failUnlessBeyondBounds(
           finding(Kind.FORBIDDEN, call, targets, answer.state(), falseConjunct(call))
@@ -329,9 +337,51 @@ final class TrialWalk {
         throw new DriverException(mistake.get(), "");
       }
     }
+    rejectOmittedDefaults(answer, everywhere);
     Finding other = finding(Kind.OTHER_STATE, call, targets, answer.state(), Optional.empty());
     return failUnlessBeyondBounds(
         targets.isEmpty() ? withOutcomesBeyondBounds(other, answer.state(), everywhere) : other);
+  }
+
+  private List<SpecState> currentStates() throws SpecException {
+    List<SpecState> current = new ArrayList<>();
+    for (int state : belief) {
+      current.add(context.model().unbounded().state(values(state)));
+    }
+    return current;
+  }
+
+  /** Throws if the answer differs from an expected state only by omitting default entries. */
+  private void rejectOmittedDefaults(Answer answer, List<SpecState> expected)
+      throws DriverException, SpecException {
+    Spec spec = context.model().unbounded();
+    List<SpecState> starts = new ArrayList<>();
+    for (int state = 0; state < Math.min(space.initialStates(), MAX_STARTS); state++) {
+      starts.add(spec.state(values(state)));
+    }
+    var defaults =
+        new OmittedDefaults(spec, starts, LoggedValue::matches, /* arraysMayBeMaps= */ true);
+    for (SpecState state : expected) {
+      List<Difference> differences = context.differences(answer.state(), state);
+      if (!differences.isEmpty()
+          && answer.state().entrySet().stream()
+              .allMatch(
+                  shown ->
+                      context.differences(new TreeMap<>(Map.ofEntries(shown)), state).isEmpty()
+                          || defaults.matches(shown.getValue(), shown.getKey(), state))) {
+        Difference first = differences.getFirst();
+        throw new DriverException(
+            "%s is shown as %s, which omits default values of the spec's %s. Show them too%s"
+                .formatted(
+                    first.place(),
+                    first.logged(),
+                    first.spec(),
+                    code.typed().isPresent()
+                        ? ", or name the value of a missing key with @Variable(absent = ...)"
+                        : ""),
+            "");
+      }
+    }
   }
 
   private Finding withOutcomesBeyondBounds(
@@ -346,9 +396,12 @@ final class TrialWalk {
   }
 
   private StepOutcome checkRefused(ActionCall call, SortedSet<Integer> targets, Answer answer)
-      throws FindingException, SpecException {
+      throws FindingException, DriverException, SpecException {
     SortedSet<Integer> same = fitting(belief, answer.state());
     if (same.isEmpty()) {
+      if (targets.isEmpty()) {
+        rejectOmittedDefaults(answer, currentStates());
+      }
       return failUnlessBeyondBounds(
           finding(Kind.CHANGED_BY_REFUSAL, call, belief, answer.state(), Optional.empty()));
     }

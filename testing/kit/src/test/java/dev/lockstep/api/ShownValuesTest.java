@@ -3,6 +3,7 @@ package dev.lockstep.api;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.recorder.LogBuilder;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -216,6 +218,80 @@ class ShownValuesTest {
         .unsupported("Remove", "unused")
         .run()
         .assertViolated();
+  }
+
+  /** A shelf that has all keys at first, and removes a key to restore its default. */
+  static class FullShelf {
+    @Variable final Map<String, Integer> stored = new HashMap<>(Map.of("a", 0, "b", 0));
+
+    @Action
+    boolean put(String key) {
+      return get(key) == 0 && stored.merge(key, 1, Integer::sum) == 1;
+    }
+
+    @Query
+    int get(String key) {
+      return stored.getOrDefault(key, 0);
+    }
+
+    @Action
+    Optional<Integer> remove(String key) {
+      return get(key) == 0 ? Optional.empty() : Optional.ofNullable(stored.remove(key));
+    }
+  }
+
+  @Test
+  void a_map_that_later_omits_a_default_gives_no_verdict_but_a_lost_entry_is_violated() {
+    class LosesEntries extends FullShelf {
+      @Override
+      @Action
+      boolean put(String key) {
+        return super.put(key) && stored.remove(key) != null;
+      }
+    }
+    Design shelf = Design.of("typed/Shelf.tla");
+
+    for (Drive drive :
+        List.of(shelf.driver(FullShelf::new), shelf.driver(FullShelf::new).absent("none"))) {
+      assertThatThrownBy(drive::run).hasMessageContainingAll("omits default", "@Variable(absent");
+      assertThatThrownBy(drive::walk).hasMessageContaining("omits default");
+    }
+    shelf.driver(FullShelf::new).absent("0").run().assertHolds();
+    shelf.drive(LosesEntries::new).assertViolated();
+  }
+
+  @Test
+  void a_recorded_map_that_omits_a_default_gives_no_verdict() {
+    Design shelf = Design.of("typed/Shelf.tla");
+    Function<Map<String, Integer>, Result> put =
+        map -> shelf.record(log -> log.event("Put", "a").observe("stored", map).record());
+
+    assertThatThrownBy(() -> put.apply(Map.of("a", 1))).hasMessageContaining("omits default");
+    put.apply(Map.of("b", 0)).assertViolated();
+    shelf.record(log -> log.event("Put", "a").observe("stored/a", 1).record()).assertHolds();
+  }
+
+  @Test
+  void a_list_matches_a_set_only_without_duplicates() {
+    class Appending {
+      @Variable final List<Integer> keys = new ArrayList<>();
+
+      @Action
+      void touch(int key) {
+        keys.add(key);
+      }
+    }
+    class Distinct extends Appending {
+      @Override
+      @Action
+      void touch(int key) {
+        keys.remove(Integer.valueOf(key));
+        super.touch(key);
+      }
+    }
+
+    assertThatThrownBy(() -> LRU.drive(Appending::new)).hasMessageContaining("repeats an element");
+    LRU.drive(Distinct::new).assertHolds();
   }
 
   static class Counter {
