@@ -171,6 +171,20 @@ class OperatorsInJavaTest {
   }
 
   @Test
+  void a_static_method_without_the_values_of_tlc_is_ignored_with_a_warning() throws Exception {
+    compile(
+        Map.of(
+            "Half",
+            HALF_CLASS,
+            "Uses",
+            "public class Uses { public static boolean Next() { return false; } }"));
+    try (Spec loaded = load(List.of(classes))) {
+      assertEvaluatedInJava(loaded);
+      assertThat(loaded.warnings()).singleElement().asString().contains("Uses.Next", "package");
+    }
+  }
+
+  @Test
   void an_override_that_is_not_compiled_gets_a_warning() throws Exception {
     Files.writeString(classes.resolve("Half.java"), HALF_CLASS);
     Files.writeString(spec.resolve("Uses.java"), "class Uses {}");

@@ -109,6 +109,9 @@ public final class OperatorClasses extends TLAClass {
       }
       Class<?> type = find(name, userClasses);
       if (type != null && userClasses.equals(type.getClassLoader())) {
+        if (modules != null && IgnoredOperators.isOtherCode(name, type, modules)) {
+          return null;
+        }
         Optional<String> missing = LinkageCheck.findMissing(type);
         if (missing.isPresent()) {
           Assert.fail(

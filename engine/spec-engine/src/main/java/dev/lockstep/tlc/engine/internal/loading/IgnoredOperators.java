@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Warns about TLA+ operators that are implemented in Java, but that TLC would silently ignore. Only
@@ -45,14 +47,45 @@ public final class IgnoredOperators {
     }
     ignored.removeAll(used);
     for (String name : ignored) {
-      String text = text(resolver.resolve(module + ".tla", /* isModule= */ false));
-      String definition = "\\b" + Pattern.quote(name) + "\\s*(\\([^=≜]*\\)\\s*)?(==|≜)";
-      if (Pattern.compile(definition).matcher(text).find()) {
+      if (defines(module, name, resolver)) {
         resolver.warn(
             "the Java method %s.%s is not used, so the definition in TLA+ is used instead: declare the method public static"
                 .formatted(module, name));
       }
     }
+  }
+
+  /**
+   * Returns whether a class cannot implement operators, because it neither refers to TLC nor can
+   * return its values. Warns about methods that TLC would nevertheless call, since they may be
+   * meant as operators.
+   */
+  public static boolean isOtherCode(String module, Class<?> type, ModuleResolver resolver)
+      throws IOException {
+    List<Method> methods =
+        Stream.of(type.getDeclaredMethods())
+            .filter(method -> Modifier.isPublic(method.getModifiers()))
+            .filter(method -> Modifier.isStatic(method.getModifiers()))
+            .toList();
+    if (methods.stream().anyMatch(method -> method.getReturnType() == Object.class)
+        || LinkageCheck.refersToTlc(type.getResource(type.getSimpleName() + ".class"))) {
+      return false;
+    }
+    for (String name : methods.stream().map(Method::getName).distinct().sorted().toList()) {
+      if (defines(module, name, resolver)) {
+        resolver.warn(
+            "the Java method %s.%s has the name of an operator, but does not use TLC's values, so the definition in TLA+ is used instead: move the class into a package, or use the types of tlc2.value.impl"
+                .formatted(module, name));
+      }
+    }
+    return true;
+  }
+
+  private static boolean defines(String module, String name, ModuleResolver resolver)
+      throws IOException {
+    String text = text(resolver.resolve(module + ".tla", /* isModule= */ false));
+    String definition = "\\b" + Pattern.quote(name) + "\\s*(\\([^=≜]*\\)\\s*)?(==|≜)";
+    return Pattern.compile(definition).matcher(text).find();
   }
 
   private static String text(File file) throws IOException {
