@@ -37,7 +37,14 @@ public final class EngineProcess implements AutoCloseable {
 
   private static final int MAX_HEAP_MEGABYTES = 1024;
   private static final Duration MIN_LOAD_TIMEOUT = Duration.ofMinutes(2);
-  private static final int FIRST_JAVA_THAT_WARNS_OF_UNSAFE = 24;
+
+  /**
+   * The options that the process takes over from this JVM, to which the launcher has passed them
+   * from its argument files. The archive of classes shortens the start of the process too.
+   */
+  private static final String INHERITED_OPTIONS =
+      "-Xss.*|--sun-misc-unsafe-memory-access=.*|-XX:[+-]?(IgnoreUnrecognizedVMOptions|UsePerfData"
+          + "|Use(Serial|Parallel)GC|TieredStopAtLevel=.*|SharedArchiveFile=.*|VerifySharedSpaces)";
 
   private final Exploration exploration;
   private final Duration timeout;
@@ -126,20 +133,11 @@ public final class EngineProcess implements AutoCloseable {
     command.addAll(
         List.of(
             "-Xmx" + MAX_HEAP_MEGABYTES + "m",
-            "-Xss16m",
             "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
-            "-XX:MetaspaceSize=128m",
             "-Djava.io.tmpdir=" + temporary.path()));
-    // The launcher's archive of classes shortens the start of this process too.
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.matches("-XX:(SharedArchiveFile=.*|\\+VerifySharedSpaces)"))
+        .filter(option -> option.matches(INHERITED_OPTIONS))
         .forEach(command::add);
-    if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS_OF_UNSAFE) {
-      command.add("--sun-misc-unsafe-memory-access=allow");
-    }
     System.getProperties().stringPropertyNames().stream()
         .filter(name -> name.startsWith("lockstep.") || name.equals("TLA-Library"))
         .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
