@@ -26,7 +26,7 @@ public final class TimeLimit {
    * The open limits of all threads. Every query of a spec opens a limit, so the set must not need a
    * lock.
    */
-  private static final Set<TimeLimit> OPEN = ConcurrentHashMap.newKeySet(1024);
+  private static final Set<TimeLimit> OPEN = ConcurrentHashMap.newKeySet(64);
 
   /** Guards changes of {@link #isPolled}. */
   private static final Object POLLER_LOCK = new Object();

@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.Locale;
 
 /**
  * Prints messages in TLC's plain format or, with {@code -tool}, between the markers that editors
@@ -130,7 +129,12 @@ final class Messages {
 
   /** Returns a number with commas between groups of three digits. */
   static String grouped(long number) {
-    return String.format(Locale.ROOT, "%,d", number);
+    // String.format would load the data of locales, which a short check would notice.
+    StringBuilder digits = new StringBuilder(Long.toString(number));
+    for (int comma = digits.length() - 3; comma > (number < 0 ? 1 : 0); comma -= 3) {
+      digits.insert(comma, ',');
+    }
+    return digits.toString();
   }
 
   private static String twoDigits(int number) {

@@ -126,15 +126,28 @@ final class Statistics {
   void printSuccess() {
     double collisions =
         latest.distinct() * ((latest.generated() - latest.distinct()) / Math.pow(2, Long.SIZE));
-    String probability =
-        collisions <= 0 ? "0.0" : new BigDecimal(collisions, new MathContext(2)).toString();
     messages.information(
         Code.SUCCESS,
         "Model checking completed. No error has been found.\n"
             + "  Estimates of the probability that TLC did not check all reachable states\n"
             + "  because two distinct states had the same fingerprint:\n"
             + "  calculated (optimistic):  val = "
-            + probability);
+            + probability(collisions));
+  }
+
+  /** Returns a number with two significant digits, in the notation of {@link BigDecimal}. */
+  static String probability(double value) {
+    if (value <= 0) {
+      return "0.0";
+    } else if (value >= 1e-7) {
+      return new BigDecimal(value, new MathContext(2)).toString();
+    }
+    // Only a short check has such a small value, and it would notice the start of BigDecimal.
+    int exponent = (int) Math.floor(Math.log10(value));
+    long digits = Math.round(value * Math.pow(10, 1 - exponent));
+    return digits == 100
+        ? "1.0E" + (exponent + 1)
+        : digits / 10 + "." + digits % 10 + "E" + exponent;
   }
 
   /** Prints the final counts, unless the check has ended before it generated a state. */

@@ -48,7 +48,7 @@ final class PacePolicy {
 
   /** Returns the time that TLC may need for work that has taken Lockstep's engine this long. */
   static Duration allowance(Duration lockstep) {
-    return lockstep.dividedBy(MIN_ADVANTAGE);
+    return Duration.ofNanos(lockstep.toNanos() / MIN_ADVANTAGE);
   }
 
   /**

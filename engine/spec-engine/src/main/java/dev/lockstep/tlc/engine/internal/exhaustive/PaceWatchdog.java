@@ -10,7 +10,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +67,8 @@ final class PaceWatchdog {
         PacePolicy.allowance(Duration.ofNanos(timings.stream().mapToLong(Timing::nanos).sum()));
     long deadline = processorNanos() + allowed.toNanos();
     // TLC's time per state is known only afterwards, so a limit must interrupt a long evaluation.
-    Duration limit = Collections.min(List.of(allowed.multipliedBy(MAX_SLOWDOWN), MAX_REPLAY));
+    Duration limit =
+        Duration.ofNanos(Math.min(allowed.toNanos() * MAX_SLOWDOWN, MAX_REPLAY.toNanos()));
     return TimeLimit.within(limit, () -> costs(timings, deadline)).orElse(List.of());
   }
 
