@@ -29,6 +29,12 @@ final class PatchedJar {
    */
   static final String FOR_SPEC_PROPERTY = "lockstep.patched.spec";
 
+  /**
+   * The system property that lets several checks use the copy on the class path. Only a training
+   * run sets it, because nothing notices if a class with unknown static state is loaded.
+   */
+  static final String TRAINING_PROPERTY = "lockstep.patched.training";
+
   private PatchedJar() {}
 
   /**

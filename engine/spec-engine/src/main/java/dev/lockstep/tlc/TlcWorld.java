@@ -101,7 +101,9 @@ final class TlcWorld implements TlcCopy<SpecException> {
     this.loader = loader;
     List<String> names = new ArrayList<>(names());
     names.addAll(REGISTERING_CLASSES);
-    if (!(loader instanceof TlcClassLoader)) {
+    boolean isReused =
+        loader instanceof TlcClassLoader || Boolean.getBoolean(PatchedJar.TRAINING_PROPERTY);
+    if (!isReused) {
       names.removeAll(DEFERRED_CLASSES);
     }
     if (!tlc.isBundled()) {
@@ -115,7 +117,7 @@ final class TlcWorld implements TlcCopy<SpecException> {
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("TLC is not on the class path", e);
     }
-    initialState = loader instanceof TlcClassLoader ? StaticStateSnapshot.of(known, loader) : null;
+    initialState = isReused ? StaticStateSnapshot.of(known, loader) : null;
   }
 
   /** Returns an idle copy from the pool, or a new one if the pool is empty. */
@@ -220,10 +222,10 @@ final class TlcWorld implements TlcCopy<SpecException> {
    *     ran out during its initialisation
    */
   boolean restore() {
-    if (initialState == null || !(loader instanceof TlcClassLoader own)) {
+    if (initialState == null) {
       return false;
     }
-    for (Class<?> type : own.defined()) {
+    for (Class<?> type : loader instanceof TlcClassLoader own ? own.defined() : known) {
       if (!known.contains(type) && !IoUtilsClass.isUninitialised(type)) {
         if (StaticStateSnapshot.hasMutableStatics(type) || !canBeInitialized(type)) {
           return false;

@@ -51,7 +51,7 @@ public final class Programs {
                 + " check a module with ASSUME PrintT(expression).");
         System.exit(1);
       }
-      case "training" -> TlcMain.main(TrainingRun.prepare(arguments[0]));
+      case "training" -> System.exit(TrainingRun.checkAll() ? 0 : 1);
       default -> throw new IllegalArgumentException("there is no program " + words[0]);
     }
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.jar;
 
+import dev.lockstep.cli.internal.tlc.TlcMain;
 import dev.lockstep.tlc.TemporaryDirectory;
 import java.io.IOException;
 import java.net.JarURLConnection;
@@ -12,9 +13,13 @@ import java.util.jar.JarEntry;
 
 /**
  * Prepares the run from which a class data archive for checks is created. The archive holds the
- * classes that this run loads.
+ * classes that this run loads. On Java 25, that of {@code tla2tools.jar} also lists the methods
+ * that this run has called often.
  */
 public final class TrainingRun {
+
+  private static final int SAFETY_VIOLATED = 12;
+  private static final int LIVENESS_VIOLATED = 13;
 
   private static final List<String> PRELOADED_PACKAGES =
       List.of(
@@ -87,6 +92,8 @@ public final class TrainingRun {
       Agreed == /\\ \\A m, n \\in sent : m.round = n.round
                 /\\ UNION {{m.from} : m \\in sent} \\subseteq Node
       Bounded == round <= Max
+      Early == round < Max
+      Renamings == Permutations(Node)
       Clears == [][round' # round => sent' = {}]_vars
       Moves == /\\ Clears
                /\\ []<>(log = <<>>)
@@ -129,25 +136,27 @@ public final class TrainingRun {
     return Files.writeString(folder.resolve("Training.tla"), PROTOCOL);
   }
 
-  /**
-   * Writes a model, and returns TLC's arguments for it.
-   *
-   * @param verdict {@code holds} for a protocol, or {@code violated} for a spec that reads a log
-   */
-  static String[] prepare(String verdict) throws IOException, ClassNotFoundException {
-    if (verdict.equals("holds")) {
-      return new String[] {writeModel("Moves").toString()};
-    }
+  /** Checks several kinds of models, and returns whether all have the expected exit codes. */
+  static boolean checkAll() throws IOException, ClassNotFoundException {
+    System.setProperty("lockstep.patched.training", "true");
     preload();
-    Path folder = Files.createTempDirectory("lockstep-training-");
-    Path config = Files.writeString(folder.resolve("Training.cfg"), CONFIG);
-    Path log = Files.writeString(folder.resolve("log.ndjson"), "{\"from\": \"a\", \"to\": [1]}\n");
-    // A string of TLA+ has the same escape for a backslash as Java.
-    String text = MODULE.replace("log.ndjson", log.toString().replace("\\", "\\\\"));
-    Path module = Files.writeString(folder.resolve("Training.tla"), text);
-    for (Path file : List.of(folder, module, config, log)) {
-      file.toFile().deleteOnExit();
+    try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-training-")) {
+      Path log = folder.path().resolve("log.ndjson");
+      Files.writeString(log, "{\"from\": \"a\", \"to\": [1]}\n".repeat(20));
+      // A string of TLA+ has the same escape for a backslash as Java.
+      String reader = MODULE.replace("log.ndjson", log.toString().replace("\\", "\\\\"));
+      String larger = PROTOCOL_CONFIG.replace("{a, b}", "{a, b, c, d}");
+      return check(folder, PROTOCOL, larger + " PROPERTY Moves", "1") == 0
+          && check(folder, PROTOCOL, larger + " PROPERTY Clears SYMMETRY Renamings", "1") == 0
+          && check(folder, PROTOCOL, larger + " INVARIANT Early", "1") == SAFETY_VIOLATED
+          && check(folder, reader, CONFIG, "2") == LIVENESS_VIOLATED;
     }
-    return new String[] {"-workers", "2", module.toString()};
+  }
+
+  private static int check(TemporaryDirectory folder, String module, String config, String workers)
+      throws IOException {
+    Files.writeString(folder.path().resolve("Training.cfg"), config);
+    Path file = Files.writeString(folder.path().resolve("Training.tla"), module);
+    return TlcMain.runProgram(List.of("-workers", workers, file.toString()));
   }
 }

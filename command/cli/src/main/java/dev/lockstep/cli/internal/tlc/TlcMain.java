@@ -59,7 +59,12 @@ public final class TlcMain {
 
   /** Runs TLC's command line, and exits the JVM. Modules are also searched on the class path. */
   public static void main(String[] arguments) {
-    runAndExit(List.of(arguments), System.getProperty("java.class.path", ""));
+    System.exit(runProgram(List.of(arguments)));
+  }
+
+  /** Like {@link #main}, but returns the exit code. */
+  public static int runProgram(List<String> arguments) {
+    return runInThread(arguments, System.getProperty("java.class.path", ""));
   }
 
   /**
@@ -67,10 +72,10 @@ public final class TlcMain {
    * modules are searched in the entries of the variable {@code CLASSPATH}.
    */
   public static void runVerb(List<String> arguments) {
-    runAndExit(arguments, Objects.requireNonNullElse(System.getenv("CLASSPATH"), ""));
+    System.exit(runInThread(arguments, Objects.requireNonNullElse(System.getenv("CLASSPATH"), "")));
   }
 
-  private static void runAndExit(List<String> arguments, String classPath) {
+  private static int runInThread(List<String> arguments, String classPath) {
     Path directory = Path.of("").toAbsolutePath();
     PrintWriter out =
         new PrintWriter(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
@@ -87,7 +92,7 @@ public final class TlcMain {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    System.exit(status.get());
+    return status.get();
   }
 
   /** Returns the entries of a class path other than the one that contains this program. */

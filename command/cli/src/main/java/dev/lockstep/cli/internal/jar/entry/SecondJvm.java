@@ -42,19 +42,21 @@ final class SecondJvm implements Runnable {
       hasCollector |= isCollector(option);
       hasArchive |=
           option.startsWith("-XX:") && (option.contains("Archive") || option.contains("AOT"));
-      hasArchive |= option.startsWith("-Xshare");
+      hasArchive |=
+          option.startsWith("-Xshare")
+              || (option.startsWith("-XX:") && option.contains("ClassList"));
       if (option.startsWith("-") && !opensPort(option)) {
         options.add(option);
       }
     }
+    List<String> archive = hasArchive ? new ArrayList<>() : StartupCache.options(jdk, jar);
+    options.addAll(archive);
+    List<String> files = compilerFiles(!archive.isEmpty() && jdk.storesProfiles(), words);
     if (!hasCollector) {
-      options.add("-XX:+UseParallelGC");
-    }
-    if (!hasArchive) {
-      options.addAll(StartupCache.options(jdk, jar));
+      files.add("collector");
     }
     options.add("-D" + Entry.CLASS_PATH + "=" + classPath);
-    Process child = command(jdk, jar, options, words).inheritIO().start();
+    Process child = command(jdk, jar, files, options, words).inheritIO().start();
     Runtime.getRuntime().addShutdownHook(new Thread(new SecondJvm(child), "lockstep-stop-child"));
     return child.waitFor();
   }
@@ -75,14 +77,19 @@ final class SecondJvm implements Runnable {
         || option.startsWith("-Dcom.sun.management.jmxremote");
   }
 
-  /** Returns the command for a program. The given options override the default ones. */
-  static ProcessBuilder command(Jdk jdk, File jar, List<String> options, List<String> words)
+  /**
+   * Returns the command for a program. The given options override those of all files.
+   *
+   * @param files the names of argument files, in addition to those that every program gets
+   */
+  static ProcessBuilder command(
+      Jdk jdk, File jar, List<String> files, List<String> options, List<String> words)
       throws IOException {
     List<String> line = new ArrayList<>();
     line.add(jdk.program().getPath());
-    // The user's options may be ones that only an older JVM knows.
-    line.add("-XX:+IgnoreUnrecognizedVMOptions");
-    line.addAll(readOptions(jar, optionFiles(jdk, words)));
+    List<String> names = commonFiles(jdk);
+    names.addAll(files);
+    line.addAll(readOptions(jar, names));
     line.addAll(options);
     line.add("-D" + Entry.TEMPORARY_FOLDER + "=" + System.getProperty(Entry.TEMPORARY_FOLDER));
     line.addAll(
@@ -100,12 +107,21 @@ final class SecondJvm implements Runnable {
     return command;
   }
 
-  private static List<String> optionFiles(Jdk jdk, List<String> words) {
-    List<String> names = new ArrayList<>(Arrays.asList("common", "search", "check", "one-spec"));
+  /** Returns the names of the argument files that adapt the JIT compiler to this run. */
+  static List<String> compilerFiles(boolean hasProfiles, List<String> words) {
+    List<String> names = new ArrayList<>();
     int workers = words.lastIndexOf("-workers");
-    if (workers < 0 || (workers + 1 < words.size() && words.get(workers + 1).equals("1"))) {
+    if (hasProfiles) {
+      names.add("stored-profiles");
+    } else if (workers < 0 || (workers + 1 < words.size() && words.get(workers + 1).equals("1"))) {
       names.add("one-worker");
     }
+    return names;
+  }
+
+  private static List<String> commonFiles(Jdk jdk) {
+    List<String> names =
+        new ArrayList<>(Arrays.asList("tools-jar", "common", "search", "check", "one-spec"));
     if (new File("/sys/kernel/mm/transparent_hugepage").isDirectory()) {
       names.add("huge-pages");
     }

@@ -2,13 +2,9 @@ package dev.lockstep.cli.internal.jar.entry;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipFile;
 
@@ -22,7 +18,6 @@ import java.util.zip.ZipFile;
 final class StartupCache {
 
   private static final long TRAINING_TIMEOUT_SECONDS = 60;
-  private static final int LIVENESS_VIOLATED = 13;
 
   /** The age at which the files of other jars are deleted, and a failed training is repeated. */
   private static final long MAX_AGE_MILLIS = 7L * 24 * 60 * 60 * 1000;
@@ -40,7 +35,7 @@ final class StartupCache {
           create(jdk, jar, archive);
         }
         if (archive.isFile()) {
-          return Collections.singletonList("-XX:SharedArchiveFile=" + archive);
+          return Collections.singletonList(select(jdk, archive));
         }
       }
       return Collections.emptyList();
@@ -95,55 +90,50 @@ final class StartupCache {
   }
 
   /**
-   * Archives the classes that two training runs load. Java 25 and later also link these classes and
-   * their lambdas ahead of time.
+   * Archives the classes that a training run loads. Java 25 and later also link these classes and
+   * their lambdas ahead of time, and store which methods the run has compiled.
    */
   private static void create(Jdk jdk, File jar, File archive)
       throws IOException, InterruptedException {
     File unfinished = new File(archive + ".new");
-    File list = new File(archive + ".classes");
+    File recording = new File(archive + ".classes");
     File log = new File(archive + ".log");
     try {
-      Set<String> classes = new LinkedHashSet<>();
-      for (String verdict : Arrays.asList("holds", "violated")) {
-        train(jdk, jar, log, verdict, "-XX:DumpLoadedClassList=" + list);
-        for (String line : Files.readAllLines(list.toPath())) {
-          // Each list numbers its classes. Only those of other class loaders need the numbers.
-          if (!line.contains(" source: ")) {
-            classes.add(line.contains(" id: ") ? line.substring(0, line.indexOf(" id: ")) : line);
-          }
-        }
+      // With the options of each second call, Java only writes the archive.
+      if (jdk.storesProfiles()) {
+        String configuration = "-XX:AOTConfiguration=" + recording;
+        train(jdk, jar, log, "-XX:AOTMode=record", configuration);
+        train(jdk, jar, log, "-XX:AOTMode=create", configuration, select(jdk, unfinished));
+      } else {
+        train(jdk, jar, log, "-XX:DumpLoadedClassList=" + recording);
+        String list = "-XX:SharedClassListFile=" + recording;
+        train(jdk, jar, log, "-Xshare:dump", list, select(jdk, unfinished));
       }
-      Files.write(list.toPath(), classes);
-      // With these options, Java only writes the archive, and does not start the program.
-      train(
-          jdk,
-          jar,
-          log,
-          "holds",
-          "-Xshare:dump",
-          jdk.major() >= 25 ? "-XX:+AOTClassLinking" : "-XX:-AOTClassLinking",
-          "-XX:SharedClassListFile=" + list,
-          "-XX:SharedArchiveFile=" + unfinished);
       unfinished.renameTo(archive);
     } finally {
-      list.delete();
+      recording.delete();
       unfinished.delete();
     }
   }
 
-  private static void train(Jdk jdk, File jar, File log, String verdict, String... options)
+  private static String select(Jdk jdk, File archive) {
+    return (jdk.storesProfiles() ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive;
+  }
+
+  private static void train(Jdk jdk, File jar, File log, String... options)
       throws IOException, InterruptedException {
-    List<String> all = new ArrayList<>(Arrays.asList(options));
-    // Only with G1 can Java 21 archive objects. The other collectors can load them.
-    Collections.addAll(all, "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1");
-    ProcessBuilder command = SecondJvm.command(jdk, jar, all, Arrays.asList("training", verdict));
+    List<String> files =
+        jdk.storesProfiles()
+            ? Arrays.asList("record-profiles")
+            : Arrays.asList("first-tier", "class-list");
+    ProcessBuilder command =
+        SecondJvm.command(jdk, jar, files, Arrays.asList(options), Arrays.asList("training"));
     command.environment().remove("LOCKSTEP_TLC");
     command.environment().remove("LOCKSTEP_ENGINE");
     Process training = command.redirectErrorStream(true).redirectOutput(log).start();
     try {
       if (!training.waitFor(TRAINING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-          || training.exitValue() != (verdict.equals("holds") ? 0 : LIVENESS_VIOLATED)) {
+          || training.exitValue() != 0) {
         throw new IOException("the training has failed; see " + log);
       }
     } finally {

@@ -40,7 +40,7 @@ class SecondJvmTest {
         Pattern.compile("-XX:\\S+").matcher(search).results().map(MatchResult::group).toList();
 
     List<String> command =
-        SecondJvm.command(Jdk.running(), jar(), List.of("-Xss64m"), List.of()).command();
+        SecondJvm.command(Jdk.running(), jar(), List.of(), List.of("-Xss64m"), List.of()).command();
 
     assertThat(options).hasSizeGreaterThan(10);
     assertThat(command).containsAll(options).containsSubsequence("-Xss16m", "-Xss64m", "-cp");
@@ -58,7 +58,18 @@ class SecondJvmTest {
   }
 
   private static List<String> command(String... words) throws IOException {
-    return SecondJvm.command(Jdk.running(), jar(), List.of(), List.of(words)).command();
+    return command(SecondJvm.compilerFiles(/* hasProfiles= */ false, List.of(words)));
+  }
+
+  private static List<String> command(List<String> files) throws IOException {
+    return SecondJvm.command(Jdk.running(), jar(), files, List.of(), List.of()).command();
+  }
+
+  @Test
+  void stored_profiles_replace_the_options_for_one_worker() throws IOException {
+    assertThat(command(SecondJvm.compilerFiles(/* hasProfiles= */ true, List.of("tlc2.TLC"))))
+        .contains("-XX:Tier0ProfileDelayFactor=1")
+        .doesNotContain("-XX:Tier4InvocationThreshold=600000");
   }
 
   @Test
