@@ -4,7 +4,6 @@ import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ParameterValues;
 import dev.lockstep.driver.internal.PlainValues;
-import dev.lockstep.observation.Observations;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -13,7 +12,6 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,6 @@ final class VariableBinding {
   private final boolean fillsMaps;
   private final boolean hasOwnAbsent;
   private boolean hasIndexZero;
-  private boolean hasSet;
   private TlaValue initial = TlaValue.sequence(List.of());
 
   /** The entries of the initial value, if the method has parameters. */
@@ -54,7 +51,6 @@ final class VariableBinding {
   void startWith(TlaValue value) {
     initial = fillsMaps ? values.encode(PlainValues.all(List.of(value)).getFirst()) : value;
     hasIndexZero = hasIndexZero(value);
-    hasSet = hasSet(value);
     domain = entries(value, List.of());
   }
 
@@ -115,11 +111,7 @@ final class VariableBinding {
       }
       TlaValue shown =
           values.encodeExactly(fillsMaps && domain.isEmpty() ? filled(value, initial) : value);
-      shown = hasIndexZero ? fromZero(shown, initial) : shown;
-      if (hasSet) {
-        rejectDuplicates(shown, initial);
-      }
-      return shown;
+      return hasIndexZero ? fromZero(shown, initial) : shown;
     } catch (IllegalArgumentException e) {
       throw new AdapterException(
           DriverMethod.describe(member)
@@ -207,30 +199,6 @@ final class VariableBinding {
             .findFirst()
             .orElse(shown)
         : shown;
-  }
-
-  private static boolean hasSet(TlaValue value) {
-    return value instanceof TlaValue.SetOf
-        || ValueParts.entries(value).values().stream().anyMatch(VariableBinding::hasSet);
-  }
-
-  /**
-   * Rejects a list that repeats an element where {@code template} has a set, which would hide it.
-   */
-  private void rejectDuplicates(TlaValue shown, TlaValue template) {
-    if (template instanceof TlaValue.SetOf) {
-      if (shown instanceof TlaValue.SequenceOf list
-          && new HashSet<>(list.elements()).size() < list.elements().size()) {
-        throw new AdapterException(
-            ("%s repeats an element in %s, where the spec has a set. If the code may keep"
-                    + " duplicates, show a Set of the elements")
-                .formatted(DriverMethod.describe(member), Observations.cut(shown)));
-      }
-    } else if (ValueParts.isFunction(template)) {
-      Map<String, TlaValue> inner = ValueParts.byKeyText(template);
-      ValueParts.byKeyText(shown)
-          .forEach((key, image) -> rejectDuplicates(image, inner.getOrDefault(key, image)));
-    }
   }
 
   private static boolean hasIndexZero(TlaValue value) {

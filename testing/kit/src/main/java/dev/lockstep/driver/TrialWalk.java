@@ -8,6 +8,7 @@ import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.kit.internal.LoggedCalls;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.observation.Difference;
+import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.internal.OmittedDefaults;
 import dev.lockstep.paths.Replay;
 import dev.lockstep.tlc.ActionCall;
@@ -21,6 +22,7 @@ import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
+import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +38,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of an implementation in lockstep with its spec. Several states of the spec may match the
@@ -145,6 +149,7 @@ final class TrialWalk {
               ? "The spec has several initial states: the code has to start in the given one."
               : "");
     }
+    rejectDuplicates(answer);
     context.omissions().recordAnswer(Optional.empty(), answer.state(), values(state));
     Optional<String> violated = space.violatedAtStart(state);
     if (violated.isPresent()) {
@@ -211,6 +216,7 @@ final class TrialWalk {
             ? checkAccepted(call, targets, answer)
             : checkRefused(call, targets, answer);
     if (outcome != StepOutcome.LEFT_OPEN) {
+      rejectDuplicates(answer);
       context.omissions().recordAnswer(Optional.of(call), answer.state(), values(belief.first()));
     }
     return outcome;
@@ -341,6 +347,59 @@ final class TrialWalk {
     Finding other = finding(Kind.OTHER_STATE, call, targets, answer.state(), Optional.empty());
     return failUnlessBeyondBounds(
         targets.isEmpty() ? withOutcomesBeyondBounds(other, answer.state(), everywhere) : other);
+  }
+
+  /** Throws if a typed driver's list repeats an element where the spec's set would hide that. */
+  private void rejectDuplicates(Answer answer) throws DriverException, SpecException {
+    if (code.typed().isEmpty()) {
+      return;
+    }
+    for (Map.Entry<Place, LoggedValue> shown : answer.state().entrySet()) {
+      if (hidesDuplicate(shown.getValue(), values(belief.first()).get(shown.getKey().variable()))) {
+        throw new DriverException(
+            ("%s repeats an element in %s, where the spec has a set. If the code may keep"
+                    + " duplicates, show a Set of the elements")
+                .formatted(shown.getKey(), Observations.cut(shown.getValue())),
+            "");
+      }
+    }
+  }
+
+  /**
+   * Returns whether a list in {@code shown} is longer than the set that it matches in the value.
+   */
+  private static boolean hidesDuplicate(LoggedValue shown, @Nullable TlaValue value) {
+    if (shown instanceof LoggedValue.Fields fields && value != null && hasRepetition(shown)) {
+      Map<String, TlaValue> images = ValueParts.byKeyText(value);
+      return fields.values().entrySet().stream()
+          .anyMatch(field -> hidesDuplicate(field.getValue(), images.get(field.getKey())));
+    }
+    if (!(shown instanceof LoggedValue.Items(List<LoggedValue> items))) {
+      return false;
+    }
+    List<TlaValue> elements = List.copyOf(ValueParts.elements(value));
+    if (value instanceof TlaValue.SetOf) {
+      return items.size() > elements.size()
+          || items.stream()
+              .filter(TrialWalk::hasRepetition)
+              .anyMatch(
+                  item ->
+                      elements.stream().anyMatch(e -> item.matches(e) && hidesDuplicate(item, e)));
+    }
+    return IntStream.range(0, Math.min(items.size(), elements.size()))
+        .anyMatch(index -> hidesDuplicate(items.get(index), elements.get(index)));
+  }
+
+  /** Returns whether some list in {@code shown} repeats an element. */
+  private static boolean hasRepetition(LoggedValue shown) {
+    return switch (shown) {
+      case LoggedValue.Items(List<LoggedValue> items) ->
+          Set.copyOf(items).size() < items.size()
+              || items.stream().anyMatch(TrialWalk::hasRepetition);
+      case LoggedValue.Fields fields ->
+          fields.values().values().stream().anyMatch(TrialWalk::hasRepetition);
+      default -> false;
+    };
   }
 
   private List<SpecState> currentStates() throws SpecException {

@@ -294,6 +294,24 @@ class ShownValuesTest {
     LRU.drive(Distinct::new).assertHolds();
   }
 
+  static class Groups {
+    @Variable final Map<String, List<Integer>> members = new HashMap<>();
+
+    @Action
+    void join(int member) {
+      members.computeIfAbsent("g", group -> new ArrayList<>()).add(member);
+    }
+  }
+
+  @Test
+  void duplicates_are_found_in_a_set_that_the_initial_state_lacks() {
+    Drive drive = Design.of("typed/Groups.tla").driver(Groups::new);
+
+    drive.replay("Join(1); Join(2)").assertHolds();
+    assertThatThrownBy(() -> drive.replay("Join(1); Join(1)"))
+        .hasMessageContaining("repeats an element");
+  }
+
   static class Counter {
     int count;
 
