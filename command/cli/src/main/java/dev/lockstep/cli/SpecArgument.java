@@ -49,6 +49,7 @@ final class SpecArgument {
       return words;
     }
     boolean wantsModule = names.stream().anyMatch(MODULE_OPTIONS::contains);
+    Optional<String> model = valueOf("--model", words.subList(0, end));
     List<String> rewritten = new ArrayList<>();
     CommandSpec verb = command.getCommandSpec();
     int position = 0;
@@ -78,7 +79,7 @@ final class SpecArgument {
       boolean takesSpec = verb.optionsMap().containsKey(SPEC);
       Optional<String> protocol =
           takesProtocol && value.endsWith(".tla")
-              ? protocolOf(value, verb, wantsModule, catalog)
+              ? protocolOf(value, verb, wantsModule, model, catalog)
               : Optional.empty();
       if (protocol.isPresent()) {
         rewritten.add((option == null ? "" : names.get(start) + "=") + protocol.get());
@@ -92,8 +93,20 @@ final class SpecArgument {
     return rewritten;
   }
 
+  private static Optional<String> valueOf(String option, List<String> words) {
+    return words.stream()
+        .flatMap(word -> Stream.of(word.split("=", 2)))
+        .dropWhile(word -> !word.equals(option))
+        .skip(1)
+        .findFirst();
+  }
+
   private static Optional<String> protocolOf(
-      String file, CommandSpec verb, boolean wantsModule, Supplier<Catalog> loader) {
+      String file,
+      CommandSpec verb,
+      boolean wantsModule,
+      Optional<String> model,
+      Supplier<Catalog> loader) {
     boolean takesSpec = verb.optionsMap().containsKey(SPEC);
     try {
       Path module = Path.of(file).toAbsolutePath();
@@ -106,7 +119,8 @@ final class SpecArgument {
         Optional<Path> folder = catalog.folder(protocol);
         if (folder.isPresent()
             && Files.isSameFile(folder.get(), module.getParent())
-            && modules(protocol, verb.name()).anyMatch(name -> module.endsWith(name + ".tla"))) {
+            && modules(protocol, verb.name(), model)
+                .anyMatch(name -> module.endsWith(name + ".tla"))) {
           return Optional.of(protocol.name());
         }
       }
@@ -118,12 +132,15 @@ final class SpecArgument {
   }
 
   /**
-   * Returns the modules that a verb's verdict on a protocol covers by default. For any other
-   * module, such as that of the twins in {@code validate}, the verdict would be about another spec.
+   * Returns the modules that a verb's verdict on a protocol covers, with the chosen model or by
+   * default. For any other module, such as that of the twins in {@code validate}, the verdict would
+   * be about another spec.
    */
-  private static Stream<String> modules(Protocol protocol, String verb) {
+  private static Stream<String> modules(Protocol protocol, String verb, Optional<String> chosen) {
     Stream<Model> models =
-        protocol.models().stream().filter(model -> model.time() == Model.Time.CI);
+        protocol.models().stream()
+            .filter(
+                model -> chosen.map(model.name()::equals).orElse(model.time() == Model.Time.CI));
     Stream<String> others =
         switch (verb) {
           case "check", "verify" -> models.map(Model::module);

@@ -73,6 +73,9 @@ final class SpecArgumentTest {
     "new a/b --like=~TwoPhaseCommit.tla, new a/b --like=two-phase-commit",
     "check ~MCTwoPhaseCommit.tla --config C, check --spec ~MCTwoPhaseCommit.tla --config C",
     "check ~TwoPhaseCommitTwins.tla, check two-phase-commit",
+    "check ~TwoPhaseCommitTwins.tla --model small, check --spec ~TwoPhaseCommitTwins.tla --model"
+        + " small",
+    "check --model=small ~MCTwoPhaseCommit.tla, check --model=small two-phase-commit",
     "validate ~TwoPhaseCommitTwins.tla log, validate --spec ~TwoPhaseCommitTwins.tla log",
     "simulate ~TwoPhaseCommitTwins.tla, simulate --spec ~TwoPhaseCommitTwins.tla",
     "prove ~TwoPhaseCommitTwins.tla, prove --spec ~TwoPhaseCommitTwins.tla",
@@ -115,6 +118,16 @@ final class SpecArgumentTest {
   @ValueSource(strings = {"check", "verify", "simulate", "prove"})
   void a_second_spec_is_rejected(String verb) {
     run(verb + " ~M.tla ~N.tla").assertBadInput().contains("only one spec");
+  }
+
+  @Test
+  void the_parent_of_a_symbolic_link_is_that_of_its_target() throws IOException {
+    Path other = Files.createDirectory(folder.resolve("other"));
+    Files.createSymbolicLink(other.resolve("link"), Files.createDirectory(folder.resolve("inner")));
+    Files.writeString(
+        other.resolve("M.tla"), Files.readString(folder.resolve("M.tla")).replace("x + n", "x"));
+
+    run("check ~other/link/../M.tla").assertViolated().contains("x: 2 -> 3");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc;
 
+import dev.lockstep.tlc.internal.AbsolutePaths;
 import dev.lockstep.tlc.internal.SourceEncoding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ public record SpecSource(String module, List<Path> directories, String configNam
     String module = fileName.substring(0, fileName.length() - EXTENSION.length());
     checkHeader(tla, text, module);
     List<Path> directories = new ArrayList<>();
-    directories.add(tla.toAbsolutePath().normalize().getParent());
+    directories.add(AbsolutePaths.of(tla).getParent());
     for (Path directory : path) {
       if (!Files.isDirectory(directory) && !isJar(directory)) {
         throw new SpecException(
@@ -77,7 +78,7 @@ public record SpecSource(String module, List<Path> directories, String configNam
                 : "there is no directory " + directory,
             null);
       }
-      directories.add(directory.toAbsolutePath().normalize());
+      directories.add(AbsolutePaths.of(directory));
     }
     return new SpecSource(module, directories, configName, config);
   }

@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.tlc;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.TemporaryDirectory;
+import dev.lockstep.tlc.internal.AbsolutePaths;
 import dev.lockstep.tlc.internal.ModulePath;
 import java.io.File;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class ModelFiles implements AutoCloseable {
   ModelFiles(TlcOptions options, Path directory, List<Path> classPath) {
     this.options = options;
     this.directory = directory;
-    this.spec = directory.resolve(options.spec + TLA).toAbsolutePath().normalize();
+    this.spec = AbsolutePaths.of(directory.resolve(options.spec + TLA));
     Set<Path> path = new LinkedHashSet<>();
     // TLC prefers the current directory if the spec's path is relative. A namesake of the root
     // module in that directory must not replace the root module, though.
@@ -67,7 +68,7 @@ final class ModelFiles implements AutoCloseable {
     List<Path> entries = new ArrayList<>();
     for (String entry : list.split(File.pathSeparator, -1)) {
       try {
-        Path path = directory.resolve(entry).toAbsolutePath().normalize();
+        Path path = AbsolutePaths.of(directory.resolve(entry));
         if (!entry.isEmpty() && (Files.isDirectory(path) || SpecSource.isJar(path))) {
           entries.add(path);
         }

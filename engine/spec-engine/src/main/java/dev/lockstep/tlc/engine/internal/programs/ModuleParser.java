@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.programs;
 
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.loading.ModuleResolver;
+import dev.lockstep.tlc.internal.AbsolutePaths;
 import dev.lockstep.tlc.internal.ModulePath;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -64,7 +65,7 @@ final class ModuleParser implements FilenameToStream, AutoCloseable {
   private final ModuleResolver resolver;
 
   ModuleParser(String name, List<String> libraries, List<Path> classPath) throws IOException {
-    Path given = Path.of(withSuffix(name)).toAbsolutePath().normalize();
+    Path given = AbsolutePaths.of(Path.of(withSuffix(name)));
     String fileName = String.valueOf(given.getFileName());
     module = fileName.substring(0, fileName.length() - SUFFIX.length());
     folders.add(Objects.requireNonNull(given.getParent()));
