@@ -35,7 +35,6 @@ public final class OrbitHasher {
   private record Signatures(RenamingHasher hashes, SortingPermutations sorting) {}
 
   private final int order;
-  private final int variables;
   private final RenamingHasher permuted;
   private final @Nullable Signatures signatures;
 
@@ -43,13 +42,12 @@ public final class OrbitHasher {
     long share = memoryBytes / 2;
     boolean isSmall = group.order() <= MAX_SMALL_ORDER;
     this.order = group.order();
-    this.variables = variables;
-    this.permuted = new RenamingHasher(group, images(group), isSmall ? order : 1, share);
+    this.permuted = new RenamingHasher(group, images(group), isSmall ? order : 1, variables, share);
     this.signatures =
         isSmall
             ? null
             : new Signatures(
-                new RenamingHasher(group, marks(group), group.degree(), share),
+                new RenamingHasher(group, marks(group), group.degree(), variables, share),
                 new SortingPermutations(group));
   }
 
@@ -81,7 +79,7 @@ public final class OrbitHasher {
   }
 
   private long leastOfAll(Value[] values, int offset) {
-    long[] hashes = permuted.of(values, offset, variables, 0);
+    long[] hashes = permuted.of(values, offset, 0);
     long least = hashes[0];
     for (int i = 1; i < order; i++) {
       least = Math.min(least, hashes[i]);
@@ -90,10 +88,10 @@ public final class OrbitHasher {
   }
 
   private long leastOfSorted(Signatures by, Value[] values, int offset) {
-    int count = by.sorting().find(by.hashes().of(values, offset, variables, 0));
+    int count = by.sorting().find(by.hashes().of(values, offset, 0));
     long least = Long.MAX_VALUE;
     for (int i = 0; i < count; i++) {
-      least = Math.min(least, permuted.of(values, offset, variables, by.sorting().get(i))[0]);
+      least = Math.min(least, permuted.of(values, offset, by.sorting().get(i))[0]);
     }
     return least;
   }

@@ -2,6 +2,7 @@ package dev.lockstep.evaluator.internal.symmetry;
 
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the hash that a state would have if its points were renamed. The points are the model
@@ -37,12 +38,18 @@ final class RenamingHasher {
   private int entries = MIN_ENTRIES;
   private long misses;
 
-  /**
-   * The partial sums of the nested values that are being hashed, starting with the state itself.
-   */
+  /** The partial sums of the nested values that are being hashed. */
   private long[] stack;
 
   private int first;
+
+  /** The previous state, from which the next one usually differs in only a few variables. */
+  private final @Nullable Value[] previous;
+
+  /** For each variable of the previous state, the {@code width} terms that it adds to the sums. */
+  private final long[] terms;
+
+  private final long[] sums;
 
   /**
    * Creates a hasher with an empty cache.
@@ -50,30 +57,49 @@ final class RenamingHasher {
    * @param names for each point, its hash under each renaming
    * @param width the number of renamings that are computed in one pass
    */
-  RenamingHasher(PermutationGroup group, long[][] names, int width, long memoryBytes) {
+  RenamingHasher(
+      PermutationGroup group, long[][] names, int width, int variables, long memoryBytes) {
     this.group = group;
     this.names = names;
     this.width = width;
     this.maxEntries = (int) Math.min(memoryBytes, MAX_BYTES) / Long.BYTES / (width + 1);
     this.cache = new long[entries * (width + 1)];
     this.stack = new long[2 * width];
+    this.previous = new Value[variables];
+    this.terms = new long[variables * width];
+    this.sums = new long[width];
   }
 
   /**
-   * Returns an array whose first {@code width} entries are the hashes of a state under consecutive
-   * renamings, starting with {@code firstRenaming}.
+   * Returns the hashes of a state under {@code width} consecutive renamings, starting with {@code
+   * firstRenaming}. The caller must not change the array, which is valid until the next call.
    */
-  long[] of(Value[] values, int offset, int variables, int firstRenaming) {
+  @SuppressWarnings("ReferenceEquality") // An equal copy is merely hashed again.
+  long[] of(Value[] values, int offset, int firstRenaming) {
     if (misses > entries && 2 * entries <= maxEntries) {
       entries *= 2;
       cache = new long[entries * (width + 1)];
     }
-    first = firstRenaming;
-    fill(0, 0);
-    for (int i = 0; i < variables; i++) {
-      addField(i + 1, values[offset + i], 0);
+    if (first != firstRenaming) {
+      Arrays.fill(previous, null);
+      first = firstRenaming;
     }
-    return stack;
+    for (int i = 0; i < previous.length; i++) {
+      if (values[offset + i] != previous[i]) {
+        replace(i, values[offset + i]);
+      }
+    }
+    return sums;
+  }
+
+  private void replace(int variable, Value value) {
+    hash(value, 0);
+    for (int i = 0; i < width; i++) {
+      long term = Value.mix((variable + 1) * FACTOR + stack[i]);
+      sums[i] += term - terms[variable * width + i];
+      terms[variable * width + i] = term;
+    }
+    previous[variable] = value;
   }
 
   /**
