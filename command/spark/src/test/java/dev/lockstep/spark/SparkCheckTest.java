@@ -212,6 +212,21 @@ class SparkCheckTest {
     assertThat(checkBothWays(spec(text + names, config)).verdict()).isEqualTo(Verdict.HOLDS);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, HOLDS", "2, VIOLATED"})
+  void the_message_of_an_assertion_may_show_values(int limit, Verdict verdict) throws Exception {
+    String text =
+        """
+        VARIABLE x
+        Show(name, value) == name \\o ToString(value)
+        Init == x = 0
+        Next == x < 3 /\\ x' = x + 1 /\\ Assert(x < %d, Show("x is ", x) \\o ", " \\o Show("not ", -x))
+        """
+            .formatted(limit);
+
+    assertThat(checkBothWays(spec(text, NO_DEADLOCK)).verdict()).isEqualTo(verdict);
+  }
+
   @Test
   void a_repeated_task_keeps_its_warnings() throws Exception {
     // The evaluator reports each place only three times, which the lost task has used up.

@@ -188,6 +188,10 @@ class UnlistedValuesTest {
         "(IF x = 0 THEN n_1 ELSE m) \\notin Nat",
         "x \\notin {m, n_1}",
         "Assert(TRUE, ToString(1 \\div x))",
+        "Assert(TRUE, \"at \" \\o ToString(1 \\div x))",
+        "Assert(TRUE, ToString(x) \\o x)",
+        "Assert(TRUE, <<x>> \\o ToString(x))",
+        "Assert(TRUE, ToString(x) \\o (IF x = 0 THEN m ELSE \"\"))",
         "\\E g \\in {h \\in SUBSET (x..9) : h = {} \\/ 1 \\div x = 1} : TRUE"
       })
   void an_error_of_tlc_is_not_skipped(String invariant) throws Exception {

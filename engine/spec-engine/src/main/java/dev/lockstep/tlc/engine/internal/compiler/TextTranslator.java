@@ -8,6 +8,7 @@ import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
@@ -123,17 +124,29 @@ final class TextTranslator {
     return translator.sets.isDefined(
         replaceTexts(
             message,
-            call -> translator.sets.requiring(translator.sets.isDefined(call.operand(0)), text)));
+            call -> translator.sets.requiring(translator.sets.isDefined(call.operand(0)), text),
+            // Joining would create a string that TLC never has, and Spark refuses new strings.
+            (first, second) ->
+                translator.sets.requiring(
+                    terms.and(terms.apply(Op.IS_STRING, first), terms.apply(Op.IS_STRING, second)),
+                    text)));
   }
 
   /** Returns the term for a message that is only printed, so that any value can occur in it. */
   Term printed(Term message) {
     return replaceTexts(
-        message, call -> terms.foreign(((ExactText) call.detail()).operator(), call.operands()));
+        message,
+        call -> terms.foreign(((ExactText) call.detail()).operator(), call.operands()),
+        (first, second) -> terms.apply(Op.CONCAT, first, second));
   }
 
-  /** Replaces the calls of {@code ToString} whose results only become a part of a message. */
-  private Term replaceTexts(Term message, UnaryOperator<Term> replacement) {
+  /**
+   * Replaces the calls of {@code ToString} whose results only become a part of a message.
+   *
+   * @param join the replacement of each concatenation that has such a result in an operand
+   */
+  private Term replaceTexts(
+      Term message, UnaryOperator<Term> replacement, BinaryOperator<Term> join) {
     if (!message.hasCall()) {
       return message;
     }
@@ -142,17 +155,27 @@ final class TextTranslator {
     if (op == Op.FOREIGN) {
       return message.detail() instanceof ExactText ? replacement.apply(message) : message;
     } else if (op == Op.LET || op == Op.ARGUMENT) {
-      return terms.bind(op, message.slot(), parts[0], replaceTexts(parts[1], replacement));
+      return terms.bind(op, message.slot(), parts[0], replaceTexts(parts[1], replacement, join));
     } else if (op != Op.CONCAT && op != Op.FUNCTION_OF && op != Op.IF) {
       return message;
     }
     for (int i = op == Op.IF ? 1 : 0; i < parts.length; i++) {
-      parts[i] = replaceTexts(parts[i], replacement);
+      parts[i] = replaceTexts(parts[i], replacement, join);
     }
     return switch (op) {
       case IF -> terms.ifThenElse(parts[0], parts[1], parts[2]);
       case FUNCTION_OF -> terms.record(((Value) message.detail()).items(), parts);
-      default -> terms.apply(op, parts);
+      default -> hasText(message) ? join.apply(parts[0], parts[1]) : terms.apply(op, parts);
+    };
+  }
+
+  /** Returns whether a term is a call of {@code ToString}, or a concatenation with one. */
+  private static boolean hasText(Term term) {
+    return switch (term.op()) {
+      case FOREIGN -> term.detail() instanceof ExactText;
+      case LET, ARGUMENT -> hasText(term.operand(1));
+      case CONCAT -> hasText(term.operand(0)) || hasText(term.operand(1));
+      default -> false;
     };
   }
 
