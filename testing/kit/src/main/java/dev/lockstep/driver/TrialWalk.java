@@ -410,9 +410,15 @@ final class TrialWalk {
     return current;
   }
 
-  /** Throws if the answer differs from an expected state only by omitting default entries. */
+  /**
+   * Throws if a typed driver differs from an expected state only by omitting default entries. Other
+   * drivers state their values themselves, so a missing entry is a difference for them.
+   */
   private void rejectOmittedDefaults(Answer answer, List<SpecState> expected)
       throws DriverException, SpecException {
+    if (code.typed().isEmpty()) {
+      return;
+    }
     Spec spec = context.model().unbounded();
     List<SpecState> starts = new ArrayList<>();
     for (int state = 0; state < Math.min(space.initialStates(), MAX_STARTS); state++) {
@@ -430,14 +436,9 @@ final class TrialWalk {
                           || defaults.matches(shown.getValue(), shown.getKey(), state))) {
         Difference first = differences.getFirst();
         throw new DriverException(
-            "%s is shown as %s, which omits default values of the spec's %s. Show them too%s"
-                .formatted(
-                    first.place(),
-                    first.logged(),
-                    first.spec(),
-                    code.typed().isPresent()
-                        ? ", or name the value of a missing key with @Variable(absent = ...)"
-                        : ""),
+            ("%s is shown as %s, which omits default values of the spec's %s. Show them too, or"
+                    + " name the value of a missing key with @Variable(absent = ...)")
+                .formatted(first.place(), first.logged(), first.spec()),
             "");
       }
     }
