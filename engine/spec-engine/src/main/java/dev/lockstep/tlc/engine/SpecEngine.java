@@ -38,6 +38,7 @@ import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
 import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
 import dev.lockstep.tlc.engine.internal.syntax.OutlineBuilder;
 import dev.lockstep.tlc.engine.internal.syntax.SpecDefinitions;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.Guards;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.sessions.Requirements;
@@ -386,6 +387,11 @@ public sealed class SpecEngine implements Spec {
     public boolean isUnusedAction(String name) {
       super.lock.checkOpen();
       return super.formulas.isUnusedAction(name);
+    }
+
+    @Override
+    public ActionNames actionNames() {
+      throw new UnsupportedOperationException();
     }
 
     @Override

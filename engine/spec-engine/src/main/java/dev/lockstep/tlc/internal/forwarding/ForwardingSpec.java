@@ -13,6 +13,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.Guards;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.sessions.Requirements;
@@ -103,6 +104,11 @@ public abstract class ForwardingSpec implements InspectableSpec {
   @Override
   public boolean isUnusedAction(String name) {
     return InspectableSpec.isUnusedAction(reference, name);
+  }
+
+  @Override
+  public ActionNames actionNames() {
+    return ActionNames.of(reference);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.sessions;
 
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +23,9 @@ public interface InspectableSpec extends Spec {
    * applies.
    */
   boolean isUnusedAction(String name);
+
+  /** Returns the operators that the next-state relation reaches. */
+  ActionNames actionNames();
 
   /** Returns the conditions that the configuration requires of a run. */
   Requirements requirements();
