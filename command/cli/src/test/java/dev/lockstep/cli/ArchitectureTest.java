@@ -69,6 +69,15 @@ class ArchitectureTest {
           "scheduler",
           "site");
 
+  /** The released classes that only convert to and from the internal engine of the drive. */
+  private static final DescribedPredicate<JavaClass> DRIVE_ADAPTERS =
+      DescribedPredicate.describe(
+          "a released adapter of the drive",
+          type ->
+              type.getName()
+                  .matches(
+                      "dev\\.lockstep\\.driver\\.(Trial(Reports?|Text)?|Rerun|Implementation(\\$1)?)"));
+
   /** The packages of spec-engine and trace-validation. Each may use only those that precede it. */
   private static final List<String> PACKAGES =
       List.of(
@@ -310,7 +319,6 @@ class ArchitectureTest {
     "tlc.ModelChecker,                               check|search",
     "corpus.LogValidator,                            validate",
     "validation.Validator,                           validate",
-    "driver.Trial,                                   run",
     "history.linearizability.LinearizabilityChecker, check|explain",
     "history.transaction.IsolationChecker,           check",
     "history.session.SessionChecker,                 check",
@@ -329,6 +337,19 @@ class ArchitectureTest {
                 call.getOriginOwner()
                     .getName()
                     .matches("dev\\.lockstep\\.(cli|junit|testbed|cluster)\\..*"));
+  }
+
+  @Test
+  void only_the_released_adapters_run_a_trial_or_build_its_report() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.lockstep.driver")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "the target is a released adapter of the drive",
+                access -> DRIVE_ADAPTERS.test(access.getTargetOwner())))
+        .check(CLASSES);
   }
 
   /** A copy of a collection would lose whatever a subclass holds besides the elements. */
@@ -380,7 +401,8 @@ class ArchitectureTest {
 
   /**
    * {@link ModelChecker} is exempt. It is a released adapter for the internal checker, which uses
-   * the released types of the same package, and none of them can move.
+   * the released types of the same package, and none of them can move. The same applies to the
+   * adapters of the drive.
    */
   @Test
   void packages_have_no_cycles() {
@@ -391,6 +413,7 @@ class ArchitectureTest {
         .ignoreDependency(
             JavaClass.Predicates.equivalentTo(ModelChecker.class),
             resideInAPackage("dev.lockstep.tlc.internal.."))
+        .ignoreDependency(DRIVE_ADAPTERS, resideInAPackage("dev.lockstep.driver.internal.."))
         .check(CLASSES);
   }
 

@@ -9,8 +9,9 @@ import dev.lockstep.api.Query;
 import dev.lockstep.api.Variable;
 import dev.lockstep.driver.Arguments;
 import dev.lockstep.driver.Driver;
-import dev.lockstep.driver.Implementation;
 import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.paths.BoundedModel;
@@ -19,6 +20,7 @@ import dev.lockstep.recorder.TraceLog;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceReader;
 import dev.lockstep.validation.Validator;
@@ -299,14 +301,16 @@ final class OneConversionTest {
   }
 
   private static Verdict drive(BoundedModel model, Map<String, ?> shown) throws Exception {
-    try (Implementation code = Implementation.of(() -> new Untyped(shown), Duration.ofMinutes(1))) {
-      return DriveRequest.builder()
-          .probe(false)
-          .moreSteps(0)
-          .build()
-          .run(model, code, progress -> {})
-          .report()
-          .verdict();
+    try (CodeUnderTest code =
+        new JavaImplementation(() -> new Untyped(shown), Duration.ofMinutes(1))) {
+      return Verdicts.of(
+          DriveRequest.builder()
+              .probe(false)
+              .moreSteps(0)
+              .build()
+              .run(model, code, progress -> {})
+              .assessment()
+              .outcome());
     }
   }
 }

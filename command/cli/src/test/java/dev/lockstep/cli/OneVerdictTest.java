@@ -22,6 +22,8 @@ import dev.lockstep.driver.Setup;
 import dev.lockstep.driver.Trial;
 import dev.lockstep.driver.TrialOptions;
 import dev.lockstep.driver.TrialReport;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryReader;
@@ -362,7 +364,9 @@ final class OneVerdictTest {
   void a_drive_has_one_verdict(String fault, String expected) throws Exception {
     try (BoundedModel model =
             BoundedModel.ofFiles(Path.of(LAMP), Path.of(LAMP.replace(".tla", ".cfg")), List.of());
-        Implementation code = Implementation.of(() -> new Lamp(fault), Duration.ofMinutes(1))) {
+        CodeUnderTest code = new JavaImplementation(() -> new Lamp(fault), Duration.ofMinutes(1));
+        Implementation releasedCode =
+            Implementation.of(() -> new Lamp(fault), Duration.ofMinutes(1))) {
       DriveRequest.Builder request = DriveRequest.builder().moreSteps(0);
       Assessment found =
           assertRequest(
@@ -388,7 +392,7 @@ final class OneVerdictTest {
           script,
           fault);
       TrialReport released =
-          Trial.run(model, code, TrialOptions.ALL.withMoreSteps(0), progress -> {});
+          Trial.run(model, releasedCode, TrialOptions.ALL.withMoreSteps(0), progress -> {});
       assertThat(released.toString())
           .startsWithIgnoringCase("Lamp  " + found.outcome())
           .contains("steps of the spec");

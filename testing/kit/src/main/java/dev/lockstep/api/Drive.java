@@ -6,15 +6,15 @@ import dev.lockstep.design.internal.Failures;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.Freedom;
-import dev.lockstep.driver.Implementation;
 import dev.lockstep.driver.Setup;
 import dev.lockstep.driver.internal.CodeThread;
 import dev.lockstep.driver.internal.DriveCode;
-import dev.lockstep.driver.internal.DriverSource;
 import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.driver.internal.run.DriveResult;
 import dev.lockstep.junit.Calls;
@@ -258,8 +258,8 @@ public final class Drive {
               CodeThread thread =
                   settings.onSeparateThread ? CodeThread.separate() : CodeThread.ofCaller()) {
             TypedDriver driver = driver(model, settings);
-            try (Implementation code =
-                Implementation.of(new DriverSource<>(driver, thread), settings.stepTimeout)) {
+            try (CodeUnderTest code =
+                new JavaImplementation(driver, thread, settings.stepTimeout)) {
               Result result = resultOf(verb, request.run(model, code, progress -> {}));
               // Without annotations, the user has not chosen to leave the state or a read
               // unchecked.
@@ -300,7 +300,7 @@ public final class Drive {
             file ->
                 RunsPage.write(
                     file, "drive", design.title(), Map.of(), found.shownRuns(design.ownSpec())));
-    Optional<Finding> finding = found.report().finding();
+    Optional<Finding> finding = found.summary().finding();
     return finding.isEmpty()
         ? result
         : result

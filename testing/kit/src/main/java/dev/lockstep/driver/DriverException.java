@@ -14,12 +14,22 @@ public final class DriverException extends Exception {
 
   private final String hint;
 
-  DriverException(String message, String hint, @Nullable Throwable cause) {
+  /**
+   * Creates the exception.
+   *
+   * @hidden only for the internal packages
+   */
+  public DriverException(String message, String hint, @Nullable Throwable cause) {
     super(message, cause);
     this.hint = hint;
   }
 
-  DriverException(String message, String hint) {
+  /**
+   * Creates the exception.
+   *
+   * @hidden only for the internal packages
+   */
+  public DriverException(String message, String hint) {
     this(message, hint, null);
   }
 

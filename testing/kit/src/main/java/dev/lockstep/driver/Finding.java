@@ -7,7 +7,6 @@ import dev.lockstep.tlc.ModelChecker.TraceStep;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.value.TlaValue;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A difference between an implementation and its spec, with the run that leads to it.
@@ -147,65 +145,5 @@ public record Finding(
   /** Returns the number of steps to the difference, the step that differs included. */
   public int length() {
     return Math.max(0, run.size() - 1) + (action.isPresent() ? 1 : 0);
-  }
-
-  Finding withKind(Kind other, String why) {
-    return withDescription(other, why, details, /* isShortest= */ false);
-  }
-
-  /** Returns this finding for code that did not show it again in the same steps. */
-  Finding notRepeated() {
-    return withDescription(
-        Kind.NOT_A_FUNCTION,
-        "the first time: " + kind.sentence() + "; not again",
-        message.isEmpty() ? details : Stream.concat(Stream.of(message), details.stream()).toList(),
-        /* isShortest= */ false);
-  }
-
-  Finding withDetails(List<String> more) {
-    List<String> all = new ArrayList<>(details);
-    all.addAll(more);
-    return withDescription(kind, message, all, shortest);
-  }
-
-  Finding markedShortest() {
-    return withDescription(kind, message, details, /* isShortest= */ true);
-  }
-
-  /** Returns a copy of this finding with another kind and description. */
-  private Finding withDescription(Kind other, String why, List<String> lines, boolean isShortest) {
-    return new Finding(
-        other,
-        run,
-        action,
-        differences,
-        expected,
-        observed,
-        falseConjunct,
-        allowed,
-        why,
-        lines,
-        isShortest,
-        outcomes,
-        aliases,
-        refusals);
-  }
-
-  Finding withOutcomes(List<Map<String, TlaValue>> states, List<Difference> where) {
-    return new Finding(
-        kind,
-        run,
-        action,
-        where,
-        states.stream().findFirst(),
-        observed,
-        falseConjunct,
-        allowed,
-        message,
-        details,
-        shortest,
-        states,
-        aliases,
-        refusals);
   }
 }

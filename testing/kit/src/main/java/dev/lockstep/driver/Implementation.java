@@ -1,20 +1,9 @@
 package dev.lockstep.driver;
 
-import dev.lockstep.driver.internal.TypedSteps;
-import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.trace.LoggedCall;
-import dev.lockstep.trace.LoggedValue;
-import dev.lockstep.trace.Place;
-import dev.lockstep.trace.TraceHeader;
-import dev.lockstep.value.TlaValue;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.JavaImplementation;
+import dev.lockstep.driver.internal.code.PipedImplementation;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -25,24 +14,11 @@ import java.util.function.Supplier;
  */
 public abstract class Implementation implements AutoCloseable {
 
-  /** The result of asking the code to take a step. */
-  enum Reply {
-    /** The code took the step. */
-    TAKEN,
-    /** The code refused the step. */
-    REFUSED,
-    /** The step was not applicable, so the code was not asked. */
-    NOT_APPLICABLE
-  }
+  final CodeUnderTest code;
 
-  /** The response of an implementation: the result of the step, and the observed state after it. */
-  record Answer(Reply reply, SortedMap<Place, LoggedValue> state) {
-    Answer {
-      state = Collections.unmodifiableSortedMap(new TreeMap<>(state));
-    }
+  private Implementation(CodeUnderTest code) {
+    this.code = code;
   }
-
-  Implementation() {}
 
   /**
    * Returns an implementation that is controlled by a driver in this JVM.
@@ -51,49 +27,22 @@ public abstract class Implementation implements AutoCloseable {
    * @param stepTimeout the maximum time for one call of the driver
    */
   public static Implementation of(Supplier<? extends Driver> drivers, Duration stepTimeout) {
-    return new JavaImplementation(drivers, stepTimeout);
+    return wrap(new JavaImplementation(drivers, stepTimeout));
   }
 
   /** Returns an implementation that is controlled by a command which speaks the line protocol. */
   public static Implementation of(CommandLine command) {
-    return new PipedImplementation(command);
+    return wrap(new PipedImplementation(command));
   }
 
-  /**
-   * Tells the implementation which model will be driven. Called once, before any other method.
-   *
-   * @param header the name of the spec and its constants
-   * @param constants the same constants as TLA+ values
-   * @param texts the strings and the names of model values that occur in the spec
-   */
-  abstract void open(TraceHeader header, SortedMap<String, TlaValue> constants, Set<String> texts)
-      throws DriverException, CodeFailure;
-
-  /** Returns the typed driver that controls this implementation, if there is one. */
-  Optional<TypedSteps> typed() {
-    return Optional.empty();
+  private static Implementation wrap(CodeUnderTest wrapped) {
+    return new Implementation(wrapped) {
+      @Override
+      public void close() {
+        wrapped.close();
+      }
+    };
   }
-
-  /** Returns the actions that cannot be triggered, with reasons. */
-  abstract Map<String, String> unsupported();
-
-  /** Resets the implementation to the initial state with these values. */
-  abstract Answer init(Map<String, TlaValue> state) throws DriverException, CodeFailure;
-
-  /** Asks the implementation to take a step. */
-  abstract Answer step(ActionCall call) throws DriverException, CodeFailure;
-
-  /** Returns the steps that the implementation would accept, or empty if it cannot tell. */
-  abstract Optional<List<LoggedCall>> enabled() throws DriverException, CodeFailure;
-
-  /**
-   * Stops a running command and checks that it sent no extra output. Called before a verdict is
-   * reported.
-   *
-   * @throws DriverException if there were more responses than requests, which invalidates any
-   *     verdict
-   */
-  void finish() throws DriverException {}
 
   /** Stops the implementation and releases its resources. */
   @Override

@@ -1,27 +1,16 @@
 package dev.lockstep.driver;
 
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
-import dev.lockstep.diagram.Changes;
-import dev.lockstep.driver.internal.DriveCode;
-import dev.lockstep.driver.internal.WarningListener;
-import dev.lockstep.kit.internal.LoggedCalls;
-import dev.lockstep.kit.internal.Texts;
+import dev.lockstep.driver.internal.run.DriveRequest;
+import dev.lockstep.driver.internal.run.ReplayResult;
 import dev.lockstep.paths.BoundedModel;
-import dev.lockstep.paths.Explorer;
-import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.Scenario;
-import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.value.TlaValue;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Replays the steps of a {@link Scenario} against an implementation, one at a time.
@@ -104,85 +93,12 @@ public final class Rerun {
       TrialOptions options,
       Audience audience)
       throws DriverException, SpecException {
-    Trial.open(model, code);
-    StateGraph graph = Explorer.explore(model.spec(), options.exploration(), progress -> {});
-    Set<ActionCall> universe = new LinkedHashSet<>(graph.calls());
-    universe.removeIf(call -> code.unsupported().containsKey(call.name()));
-    TrialContext context = TrialContext.of(model, code, graph, universe, options.freedom());
-    TrialWalk walk = new TrialWalk(context, code);
-    long taken = 0;
-    int replayed = 0;
-    try {
-      walk.start(start(scenario, context));
-      for (int i = 0; i < scenario.events().size() && !walk.isLeftOpen(); i++) {
-        ActionCall call = call(scenario, i, context);
-        boolean allowed = context.allowed(walk.belief()).contains(call);
-        Map<String, TlaValue> before = context.values(walk.belief().first());
-        TrialWalk.StepOutcome outcome = walk.take(call);
-        replayed++;
-        taken += outcome == TrialWalk.StepOutcome.TAKEN ? 1 : 0;
-        audience.show(
-            new Shown(
-                i + 1,
-                scenario.events().size(),
-                call,
-                allowed,
-                outcome.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                Changes.between(before, context.values(walk.belief().first()))));
-      }
-      if (!walk.isLeftOpen()) {
-        walk.askEnabled();
-      }
-      code.finish();
-      List<Diagnostic> warnings = new ArrayList<>(TrialWarnings.ofReplay(context, taken));
-      if (replayed < scenario.events().size()) {
-        warnings.add(
-            DriveCode.INCOMPLETE_REPLAY.with(
-                ("%s of the scenario could not be replayed, because step %d leaves the bounds of"
-                        + " the model or uses a declared freedom")
-                    .formatted(
-                        Texts.count((long) scenario.events().size() - replayed, "later step"),
-                        replayed)));
-      }
-      if (audience instanceof WarningListener typed) {
-        typed.warn(warnings);
-      }
-      return new Result(Optional.empty(), Diagnostic.texts(warnings));
-    } catch (FindingException e) {
-      code.finish();
-      return new Result(Optional.of(e.finding()), List.of());
-    }
-  }
-
-  private static ActionCall call(Scenario scenario, int index, TrialContext context)
-      throws DriverException {
-    TraceEvent event = scenario.events().get(index);
-    LoggedCall wanted = Scenario.call(event);
-    return context.universe().stream()
-        .filter(call -> LoggedCalls.matches(wanted, call))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new DriverException(
-                    scenario.name()
-                        + ":"
-                        + event.line()
-                        + ": the model has no step "
-                        + wanted
-                        + " that the code supports",
-                    "A scenario belongs to a model: give the one that it was written for."));
-  }
-
-  private static int start(Scenario scenario, TrialContext context)
-      throws DriverException, SpecException {
-    context.checkPlaces(scenario.header().state().keySet());
-    for (int state = 0; state < context.space().initialStates(); state++) {
-      if (context.fits(scenario.header().state(), state)) {
-        return state;
-      }
-    }
-    throw new DriverException(
-        scenario.name() + ": the state in its header is not an initial state of the model",
-        "A scenario belongs to a model: give the one that it was written for.");
+    ReplayResult result = DriveRequest.of(options).replay(model, code.code, scenario, audience);
+    Assessment assessment = result.assessment();
+    // The released result has no place for a reason, which is therefore its last warning.
+    return new Result(
+        result.finding(),
+        Diagnostic.texts(
+            Stream.concat(assessment.warnings().stream(), assessment.reason().stream()).toList()));
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.driver;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
+import dev.lockstep.driver.internal.summary.DriveWarnings;
 import dev.lockstep.kit.internal.Tasks;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
@@ -99,11 +100,7 @@ public record TrialReport(
    * @param behind steps that are reachable only through refused steps
    * @param notChosen steps that the code never chose, because the action has other outcomes
    */
-  public record NotTaken(long refused, long behind, long notChosen) {
-
-    /** All steps were taken, or they were not counted. */
-    static final NotTaken NONE = new NotTaken(0, 0, 0);
-  }
+  public record NotTaken(long refused, long behind, long notChosen) {}
 
   /**
    * The extra paths that were walked to reveal hidden state, which depends on how the code reached
@@ -208,7 +205,7 @@ public record TrialReport(
    * as a variable that the adapter omitted. The list is empty if the verdict is <i>violated</i>.
    */
   public List<String> warnings() {
-    return Diagnostic.texts(TrialWarnings.of(this));
+    return Diagnostic.texts(DriveWarnings.ofCover(TrialReports.summary(this)));
   }
 
   /** Returns the number of steps that the code took per second. */

@@ -14,18 +14,17 @@ import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.FindingScenario;
 import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.Freedom;
-import dev.lockstep.driver.Implementation;
-import dev.lockstep.driver.TrialReport;
 import dev.lockstep.driver.TrialReport.Coverage;
 import dev.lockstep.driver.internal.CodeThread;
-import dev.lockstep.driver.internal.DriverSource;
 import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.driver.internal.run.DriveResult;
+import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceException;
 import java.io.IOException;
@@ -47,7 +46,7 @@ final class SpecTestFactory {
 
   private static final int WIDTH = 110;
 
-  private final TrialReport report;
+  private final DriveSummary summary;
   private final Assessment assessment;
   private final String text;
   private final boolean isVacuous;
@@ -58,11 +57,11 @@ final class SpecTestFactory {
   private final Map<String, Throwable> causes = new HashMap<>();
 
   private SpecTestFactory(DriveResult result) throws SpecException {
-    report = result.report();
+    summary = result.summary();
     assessment = result.assessment();
     text = result.text();
     isVacuous = result.isVacuous();
-    for (Finding found : report.findings()) {
+    for (Finding found : summary.findings) {
       String action = found.action().map(ActionCall::name).orElse("");
       differences.put(
           action,
@@ -86,17 +85,18 @@ final class SpecTestFactory {
   private static List<DynamicTest> run(Driver driver, FollowsSpec annotation) {
     try (BoundedModel model = model(annotation, driver.getClass());
         CodeThread caller = CodeThread.ofCaller();
-        Implementation code =
-            Implementation.of(
-                new DriverSource<>(driver, TestThreadExtension.separateThread().orElse(caller)),
+        CodeUnderTest code =
+            new JavaImplementation(
+                driver,
+                TestThreadExtension.separateThread().orElse(caller),
                 Duration.ofMillis(annotation.stepTimeoutMillis()))) {
       if (annotation.replay().length > 0) {
         return List.of(replay(annotation, model, code));
       }
       DriveResult result = request(annotation).build().run(model, code, progress -> {});
-      TrialReport report = result.report();
-      if (!annotation.scenario().isEmpty() && report.finding().isPresent()) {
-        FindingScenario.write(Path.of(annotation.scenario()), model, report.finding().get());
+      DriveSummary summary = result.summary();
+      if (!annotation.scenario().isEmpty() && summary.finding().isPresent()) {
+        FindingScenario.write(Path.of(annotation.scenario()), model, summary.finding().get());
       }
       return new SpecTestFactory(result).tests();
     } catch (SpecException e) {
@@ -109,7 +109,7 @@ final class SpecTestFactory {
     }
   }
 
-  private static DynamicTest replay(FollowsSpec annotation, BoundedModel model, Implementation code)
+  private static DynamicTest replay(FollowsSpec annotation, BoundedModel model, CodeUnderTest code)
       throws DriverException, SpecException {
     List<String> steps = List.of(annotation.replay());
     if (steps.size() == 1 && steps.getFirst().endsWith(".ndjson")) {
@@ -127,7 +127,7 @@ final class SpecTestFactory {
             .plan(new WalkPlan.Script(steps))
             .build()
             .run(model, code, progress -> {});
-    return replayTest(result, result.report().finding().flatMap(result::cause));
+    return replayTest(result, result.summary().finding().flatMap(result::cause));
   }
 
   private static DynamicTest replayTest(Result result, Optional<Throwable> cause) {
@@ -185,7 +185,7 @@ final class SpecTestFactory {
   private List<DynamicTest> tests() {
     List<DynamicTest> tests = new ArrayList<>();
     Map<String, String> culprits = new LinkedHashMap<>(differences);
-    for (Map.Entry<String, Coverage> action : report.actions().entrySet()) {
+    for (Map.Entry<String, Coverage> action : summary.actions.entrySet()) {
       Coverage coverage = action.getValue();
       String name =
           "%s: %,d of %,d steps".formatted(action.getKey(), coverage.taken(), coverage.all());
@@ -202,12 +202,13 @@ final class SpecTestFactory {
         culprits.isEmpty()
             ? this::assertSpecCovered
             : () -> fail(String.join("\n", culprits.values()), causes.get(""));
-    tests.add(DynamicTest.dynamicTest(report.model() + ": the whole", whole));
+    tests.add(DynamicTest.dynamicTest(summary.model + ": the whole", whole));
     return tests;
   }
 
   private void assertActionFinished(Coverage coverage) {
-    if (report.verdict() != Verdict.HOLDS && coverage.taken() < coverage.all()) {
+    if ((summary.finding().isPresent() || summary.exhausted.isPresent())
+        && coverage.taken() < coverage.all()) {
       throw new TestAbortedException("not all steps were taken: " + stopReason());
     }
     rejectVacuousResult();
@@ -244,6 +245,10 @@ final class SpecTestFactory {
   }
 
   private String stopReason() {
-    return report.finding().map(found -> found.kind().sentence()).or(report::exhausted).orElse("");
+    return summary
+        .finding()
+        .map(found -> found.kind().sentence())
+        .or(() -> summary.exhausted)
+        .orElse("");
   }
 }

@@ -310,7 +310,7 @@ class LineProtocolTest {
       assertThat(
               DriveRequest.builder()
                   .build()
-                  .replay(model, code, Scenario.read(file), step -> {})
+                  .replay(model, code.code, Scenario.read(file), step -> {})
                   .text())
           .startsWith("inconclusive")
           .contains("could not be replayed")

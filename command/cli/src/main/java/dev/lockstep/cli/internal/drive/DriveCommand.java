@@ -21,10 +21,11 @@ import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.FindingScenario;
 import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.Freedom;
-import dev.lockstep.driver.Implementation;
 import dev.lockstep.driver.Rerun;
-import dev.lockstep.driver.Trial;
 import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.internal.DriveProgress;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.PipedImplementation;
 import dev.lockstep.driver.internal.run.DriveJson;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.driver.internal.run.DriveResult;
@@ -235,7 +236,7 @@ public final class DriveCommand implements Callable<Integer> {
     output.phases().begin(Activity.LOADING);
     try (GracefulStop interruption = GracefulStop.watch();
         BoundedModel model = input.load(protocol());
-        Implementation code = Implementation.of(commandLine(command))) {
+        CodeUnderTest code = new PipedImplementation(commandLine(command))) {
       return replay.isPresent()
           ? replay(model, code, request.build())
           : drive(
@@ -285,7 +286,7 @@ public final class DriveCommand implements Callable<Integer> {
     return Duration.ofMillis(Math.round(value * 1000));
   }
 
-  private int drive(BoundedModel model, Implementation code, DriveRequest request)
+  private int drive(BoundedModel model, CodeUnderTest code, DriveRequest request)
       throws DriverException, SpecException, InputException, IOException {
     DriveResult result;
     Activity trial = output.phases().follow("the code was started");
@@ -302,7 +303,7 @@ public final class DriveCommand implements Callable<Integer> {
     Verdict verdict = Verdicts.of(result.assessment().outcome());
     output.phases().recordVerdict(verdict);
     output.phases().begin(PhaseTracker.REPORTING);
-    List<Path> written = save(model, result.report().findings());
+    List<Path> written = save(model, result.summary().findings);
     if (output.isJson()) {
       output.print(output.document().<ObjectNode>setAll(result.toJson()));
     } else {
@@ -314,7 +315,7 @@ public final class DriveCommand implements Callable<Integer> {
 
   private void show(DriveResult result, List<Path> written) {
     result.print(output);
-    if (result.report().finding().isPresent()) {
+    if (result.summary().finding().isPresent()) {
       output.line("");
       output.line(
           scenario.isPresent()
@@ -369,7 +370,7 @@ public final class DriveCommand implements Callable<Integer> {
     return file.resolveSibling(name.substring(0, end) + action + name.substring(end));
   }
 
-  private static String progressText(Trial.Progress progress) {
+  private static String progressText(DriveProgress progress) {
     return progress.allEdges() == 0
         ? progress.what() + ": " + TextFormats.number(progress.edges()) + " steps"
         : "%s: %s of %s steps of the spec, %s taken"
@@ -380,7 +381,7 @@ public final class DriveCommand implements Callable<Integer> {
                 TextFormats.number(progress.steps()));
   }
 
-  private int replay(BoundedModel model, Implementation code, DriveRequest request)
+  private int replay(BoundedModel model, CodeUnderTest code, DriveRequest request)
       throws Exception {
     output.phases().begin("the scenario was replayed");
     if (step) {

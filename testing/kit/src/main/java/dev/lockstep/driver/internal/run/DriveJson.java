@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.driver.Finding;
-import dev.lockstep.driver.TrialReport;
+import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.tlc.internal.output.ValueJson;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Scenario;
@@ -19,52 +19,47 @@ public final class DriveJson {
   private DriveJson() {}
 
   /** Adds the results of a test to {@code document}, and returns it. */
-  static ObjectNode document(ObjectNode document, TrialReport report) {
+  static ObjectNode document(ObjectNode document, DriveSummary summary) {
     document
-        .put("model", report.model())
-        .put("states", report.states())
-        .put("allStates", report.allStates())
-        .put("edges", report.edges())
-        .put("allEdges", report.allEdges())
-        .put("notSupportedEdges", report.notSupported())
-        .put("refusedEdges", report.notTaken().refused())
-        .put("behindRefusedEdges", report.notTaken().behind())
-        .put("notChosenEdges", report.notTaken().notChosen())
-        .put("paths", report.paths())
-        .put("steps", report.steps())
-        .put("seconds", report.elapsed().toMillis() / 1000.0)
-        .put("stepsPerSecond", report.stepsPerSecond());
+        .put("model", summary.model)
+        .put("states", summary.states)
+        .put("allStates", summary.allStates)
+        .put("edges", summary.edges)
+        .put("allEdges", summary.allEdges)
+        .put("notSupportedEdges", summary.notSupported)
+        .put("refusedEdges", summary.notTaken.refused())
+        .put("behindRefusedEdges", summary.notTaken.behind())
+        .put("notChosenEdges", summary.notTaken.notChosen())
+        .put("paths", summary.paths)
+        .put("steps", summary.steps)
+        .put("seconds", summary.elapsed.toMillis() / 1000.0)
+        .put("stepsPerSecond", summary.stepsPerSecond());
     ObjectNode actions = document.putObject("actions");
-    report
-        .actions()
-        .forEach(
-            (action, coverage) ->
-                actions
-                    .putObject(action)
-                    .put("taken", coverage.taken())
-                    .put("all", coverage.all()));
+    summary.actions.forEach(
+        (action, coverage) ->
+            actions.putObject(action).put("taken", coverage.taken()).put("all", coverage.all()));
     document
         .putObject("forbidden")
-        .put("tried", report.forbiddenTried())
-        .put("states", report.forbiddenStates())
-        .put("withoutEffect", report.withoutEffect())
-        .put("notApplicable", report.notApplicable());
-    document.put("beyondBounds", report.beyondTried()).put("enabledAsked", report.enabledAsked());
+        .put("tried", summary.forbiddenTried)
+        .put("states", summary.forbiddenStates)
+        .put("withoutEffect", summary.withoutEffect)
+        .put("notApplicable", summary.notApplicable);
+    document.put("beyondBounds", summary.beyondTried).put("enabledAsked", summary.enabledAsked);
     document
         .putObject("otherWays")
-        .put("ways", report.otherWays().ways())
-        .put("steps", report.otherWays().steps())
-        .put("seed", report.otherWays().seed());
-    report.observed().forEach(document.putArray("observed")::add);
-    report.neverObserved().forEach(document.putArray("neverObserved")::add);
-    report.unsupported().forEach(document.putObject("unsupported")::put);
-    report.freedom().mayRefuse().forEach(document.putObject("mayRefuse")::put);
-    report.freedom().mayAccept().forEach(document.putObject("mayAccept")::put);
-    document.put("cutByBudget", report.cut());
-    report.exhausted().ifPresent(reason -> document.put("reason", reason));
-    report.finding().ifPresent(found -> document.set("divergence", finding(found)));
+        .put("ways", summary.otherWays.ways())
+        .put("steps", summary.otherWays.steps())
+        .put("seed", summary.otherWays.seed());
+    summary.observed.forEach(document.putArray("observed")::add);
+    summary.neverObserved.forEach(document.putArray("neverObserved")::add);
+    summary.unsupported.forEach(document.putObject("unsupported")::put);
+    summary.freedom.mayRefuse().forEach(document.putObject("mayRefuse")::put);
+    summary.freedom.mayAccept().forEach(document.putObject("mayAccept")::put);
+    document.put("cutByBudget", summary.cut);
+    summary.exhausted.ifPresent(reason -> document.put("reason", reason));
+    summary.finding().ifPresent(found -> document.set("divergence", finding(found)));
     ArrayNode more = document.putArray("moreDivergences");
-    report.more().forEach(found -> more.add(finding(found)));
+    summary.findings.stream().skip(1).forEach(found -> more.add(finding(found)));
     return document;
   }
 

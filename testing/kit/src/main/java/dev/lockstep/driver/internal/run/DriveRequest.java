@@ -1,31 +1,18 @@
 package dev.lockstep.driver.internal.run;
 
-import dev.lockstep.common.internal.result.Assessment;
-import dev.lockstep.common.internal.result.Diagnostic;
-import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.conformance.Budget;
 import dev.lockstep.driver.DriverException;
-import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.Freedom;
-import dev.lockstep.driver.Implementation;
 import dev.lockstep.driver.Rerun;
-import dev.lockstep.driver.Trial;
 import dev.lockstep.driver.TrialOptions;
-import dev.lockstep.driver.TrialReport;
-import dev.lockstep.driver.internal.DriveCode;
-import dev.lockstep.driver.internal.TrialListener;
+import dev.lockstep.driver.internal.DriveProgress;
 import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
-import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.Scenario;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -41,14 +28,19 @@ public final class DriveRequest {
   /** The default time limit, in seconds. */
   public static final int DEFAULT_BUDGET_SECONDS = 3_600;
 
-  private final TrialOptions options;
-  private final boolean strict;
-  private final Optional<WalkPlan> plan;
+  final TrialOptions options;
+  final boolean strict;
+  final Optional<WalkPlan> plan;
 
   private DriveRequest(TrialOptions options, boolean strict, Optional<WalkPlan> plan) {
     this.plan = plan;
     this.options = options;
     this.strict = strict;
+  }
+
+  /** Returns a request with the released options. */
+  public static DriveRequest of(TrialOptions options) {
+    return new DriveRequest(options, /* strict= */ false, Optional.empty());
   }
 
   /** Returns a builder with the defaults. */
@@ -61,78 +53,16 @@ public final class DriveRequest {
    *
    * @throws IllegalArgumentException if paths of the maximum length cannot cover the model
    */
-  public DriveResult run(BoundedModel model, Implementation code, Consumer<Trial.Progress> progress)
+  public DriveResult run(BoundedModel model, CodeUnderTest code, Consumer<DriveProgress> progress)
       throws DriverException, SpecException {
-    Listener listener = new Listener(progress, step -> {});
-    TrialReport report = Trial.run(model, code, options, listener);
-    Outcome outcome = Verdicts.outcomeOf(report.verdict());
-    Assessment assessment =
-        outcome == Outcome.INCONCLUSIVE
-            ? new Assessment(
-                outcome, report.exhausted().map(DriveCode.BUDGET::with), listener.warnings)
-            : assess(outcome, listener.warnings);
-    return new DriveResult(model, assessment.strict(strict), report, plan, listener.causes);
-  }
-
-  /** Makes the outcome inconclusive if a warning says that it depends on the model's bounds. */
-  private static Assessment assess(Outcome outcome, List<Diagnostic> warnings) {
-    Optional<Diagnostic> reason =
-        warnings.stream()
-            .filter(
-                each ->
-                    each.is(DriveCode.FALSE_BEYOND_BOUNDS) || each.is(DriveCode.INCOMPLETE_REPLAY))
-            .findFirst();
-    reason.ifPresent(warnings::remove);
-    return new Assessment(reason.isPresent() ? Outcome.INCONCLUSIVE : outcome, reason, warnings);
+    return new DriveEngine(this, model, code).run(progress);
   }
 
   /** Drives the code along the steps of one scenario. */
   public ReplayResult replay(
-      BoundedModel model, Implementation code, Scenario scenario, Rerun.Audience audience)
+      BoundedModel model, CodeUnderTest code, Scenario scenario, Rerun.Audience audience)
       throws DriverException, SpecException {
-    Listener listener = new Listener(progress -> {}, audience);
-    Optional<Finding> finding = Rerun.run(model, code, scenario, options, listener);
-    Outcome outcome = finding.isPresent() ? Outcome.VIOLATED : Outcome.HOLDS;
-    return new ReplayResult(
-        model, assess(outcome, listener.warnings).strict(strict), scenario, finding);
-  }
-
-  /** Passes the progress on, and keeps the warnings. */
-  private final class Listener implements Consumer<Trial.Progress>, Rerun.Audience, TrialListener {
-    private final Map<Optional<ActionCall>, Throwable> causes = new HashMap<>();
-    private final Consumer<Trial.Progress> progress;
-    private final Rerun.Audience audience;
-    private final List<Diagnostic> warnings = new ArrayList<>();
-
-    Listener(Consumer<Trial.Progress> progress, Rerun.Audience audience) {
-      this.progress = progress;
-      this.audience = audience;
-    }
-
-    @Override
-    public void accept(Trial.Progress now) {
-      progress.accept(now);
-    }
-
-    @Override
-    public void show(Rerun.Shown step) {
-      audience.show(step);
-    }
-
-    @Override
-    public void warn(List<Diagnostic> all) {
-      warnings.addAll(all);
-    }
-
-    @Override
-    public Optional<WalkPlan> plan() {
-      return plan;
-    }
-
-    @Override
-    public void failed(Optional<ActionCall> step, Throwable cause) {
-      causes.put(step, cause);
-    }
+    return new DriveEngine(this, model, code).replay(scenario, audience);
   }
 
   /** A builder of requests. This class is not thread-safe. */

@@ -10,11 +10,11 @@ import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.FindingText;
-import dev.lockstep.driver.TrialReport;
-import dev.lockstep.driver.TrialText;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.summary.DriveSummary;
+import dev.lockstep.driver.internal.summary.SummaryText;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.report.internal.RunsPage;
@@ -25,18 +25,13 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * The result of {@link DriveRequest#run}. Its text and its HTML report need the model to be open.
  */
 public record DriveResult(
-    BoundedModel model,
-    Assessment assessment,
-    TrialReport report,
-    Optional<WalkPlan> plan,
-    Map<Optional<ActionCall>, Throwable> causes)
+    BoundedModel model, Assessment assessment, DriveSummary summary, Optional<WalkPlan> plan)
     implements Result {
 
   /** The number of lines that are shown at each end of a long failing walk. */
@@ -46,7 +41,7 @@ public record DriveResult(
   public Optional<Throwable> cause(Finding finding) {
     return switch (finding.kind()) {
       case CODE_FAILED, TIMED_OUT, NOT_A_FUNCTION ->
-          Optional.ofNullable(causes.get(finding.action()));
+          Optional.ofNullable(summary.causes.get(finding.action()));
       default -> Optional.empty();
     };
   }
@@ -80,52 +75,50 @@ public record DriveResult(
   @Override
   public void print(TextOutput output) {
     output.line(
-        output.style().strong(report.model()) + "  " + verdictText(assessment, output.style()));
+        output.style().strong(summary.model) + "  " + verdictText(assessment, output.style()));
     WarningPrinter.print(output, "", assessment.warningTexts());
     facts(output.columns() - 2).forEach(line -> output.line(line.isEmpty() ? "" : "  " + line));
-    output.line("  " + output.style().dim(TrialText.timing(report)));
+    output.line("  " + output.style().dim(SummaryText.timing(summary)));
   }
 
   @Override
   public ObjectNode toJson() {
-    return DriveJson.document(assessment.addTo(JsonNodeFactory.instance.objectNode()), report);
+    return DriveJson.document(assessment.addTo(JsonNodeFactory.instance.objectNode()), summary);
   }
 
   /**
-   * Returns the content of the HTML report, which {@link RunsPage} writes.
+   * Returns the content of the HTML summary, which {@link RunsPage} writes.
    *
    * @param ownSpec the files of the model, unless it comes from the catalog
    */
   public List<ShownRun> shownRuns(Optional<SpecSource> ownSpec) throws SpecException {
     return DriveReport.of(
-        model, ownSpec, assessment, report.findings(), facts(TextOutput.DEFAULT_COLUMNS));
+        model, ownSpec, assessment, summary.findings, facts(TextOutput.DEFAULT_COLUMNS));
   }
 
-  /** Returns the lines of the released text that follow its warnings. */
+  /** Returns the lines that follow the warnings. */
   private List<String> facts(int columns) {
     if (plan.isPresent()) {
       return walkFacts(columns);
     }
-    return TrialText.lines(report, columns, model.stepNames()).stream()
-        .skip(assessment.warnings().size())
-        .toList();
+    return SummaryText.lines(summary, columns, model.stepNames());
   }
 
   private List<String> walkFacts(int columns) {
     List<String> lines = new ArrayList<>();
-    String steps = Texts.count(report.steps(), "step");
+    String steps = Texts.count(summary.steps, "step");
     lines.add(
         plan.orElseThrow() instanceof WalkPlan.Script
             ? steps + " replayed"
             : steps
                 + " on "
-                + Texts.count(report.paths(), "random walk")
+                + Texts.count(summary.paths, "random walk")
                 + " (seed "
-                + report.otherWays().seed()
+                + summary.otherWays.seed()
                 + ")");
-    if (report.finding().isPresent()) {
+    if (summary.finding().isPresent()) {
       lines.add("");
-      lines.addAll(FindingText.lines(report.finding().get(), columns, model));
+      lines.addAll(FindingText.lines(summary.finding().get(), columns, model));
       if (lines.size() > 3 * KEPT_LINES) {
         List<String> middle = lines.subList(KEPT_LINES, lines.size() - KEPT_LINES);
         String gap = "  … " + Texts.count(middle.size(), "more line");
@@ -134,23 +127,19 @@ public record DriveResult(
       }
       return lines;
     }
-    report.exhausted().ifPresent(budget -> lines.add("not finished: " + budget));
+    summary.exhausted.ifPresent(budget -> lines.add("not finished: " + budget));
     lines.add("code and spec agree on these steps; other runs were not tested");
-    report
-        .actions()
-        .forEach(
-            (action, count) ->
-                lines.add("  " + action + ": " + Texts.count(count.taken(), "step")));
+    summary.actions.forEach(
+        (action, count) -> lines.add("  " + action + ": " + Texts.count(count.taken(), "step")));
     lines.add(
         Texts.format(
             "%,d steps that the spec forbids tried, %,d of them not applicable: none taken",
-            report.forbiddenTried(), report.notApplicable()));
-    if (report.beyondTried() > 0) {
-      lines.add(
-          Texts.count(report.beyondTried(), "step") + " taken beyond the bounds of the model");
+            summary.forbiddenTried, summary.notApplicable));
+    if (summary.beyondTried > 0) {
+      lines.add(Texts.count(summary.beyondTried, "step") + " taken beyond the bounds of the model");
     }
-    report
-        .freedom()
+    summary
+        .freedom
         .mayAccept()
         .forEach(
             (action, reason) -> lines.add("left open: " + action + " may be accepted: " + reason));

@@ -8,7 +8,11 @@ import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.driver.Arguments;
 import dev.lockstep.driver.Implementation;
 import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.Trial;
+import dev.lockstep.driver.TrialOptions;
 import dev.lockstep.driver.TrialReport;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.junit.FollowsSpec;
 import dev.lockstep.junit.SpecTest;
 import dev.lockstep.paths.BoundedModel;
@@ -106,7 +110,7 @@ class DriveRequestTest {
   }
 
   private DriveResult drive(Cell cell, boolean probe) throws Exception {
-    try (Implementation code = Implementation.of(() -> cell, Duration.ofMinutes(1))) {
+    try (CodeUnderTest code = new JavaImplementation(() -> cell, Duration.ofMinutes(1))) {
       return DriveRequest.builder()
           .moreSteps(0)
           .probe(probe)
@@ -138,7 +142,13 @@ class DriveRequestTest {
         .isEqualTo(code.lines().toList());
     assertThat(result.assessment().outcome())
         .isEqualTo(code.isEmpty() ? Outcome.HOLDS : Outcome.INCONCLUSIVE);
-    assertThat(copy(result.report()).warnings()).isEqualTo(result.assessment().warningTexts());
+    TrialOptions options = TrialOptions.ALL.withMoreSteps(0);
+    try (Implementation released =
+        Implementation.of(() -> new Cell(look, touch, declaresWrap), Duration.ofMinutes(1))) {
+      TrialReport report =
+          Trial.run(model, released, probe ? options : options.withoutProbes(), progress -> {});
+      assertThat(copy(report).warnings()).isEqualTo(result.assessment().warningTexts());
+    }
   }
 
   @Test

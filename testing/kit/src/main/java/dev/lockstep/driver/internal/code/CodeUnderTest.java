@@ -1,0 +1,83 @@
+package dev.lockstep.driver.internal.code;
+
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.value.TlaValue;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * An implementation under test, in any language. It reports values in the same format as a log
+ * does. In that format, a string may stand for either a TLA+ string or a model value.
+ *
+ * <p>Implementations are not thread-safe.
+ */
+public interface CodeUnderTest extends AutoCloseable {
+
+  /** The result of asking the code to take a step. */
+  enum Reply {
+    /** The code took the step. */
+    TAKEN,
+    /** The code refused the step. */
+    REFUSED,
+    /** The step was not applicable, so the code was not asked. */
+    NOT_APPLICABLE
+  }
+
+  /** The response of an implementation: the result of the step, and the observed state after it. */
+  record Answer(Reply reply, SortedMap<Place, LoggedValue> state) {
+    public Answer {
+      state = Collections.unmodifiableSortedMap(new TreeMap<>(state));
+    }
+  }
+
+  /**
+   * Tells the implementation which model will be driven. Called once, before any other method.
+   *
+   * @param header the name of the spec and its constants
+   * @param constants the same constants as TLA+ values
+   * @param texts the strings and the names of model values that occur in the spec
+   */
+  void open(TraceHeader header, SortedMap<String, TlaValue> constants, Set<String> texts)
+      throws DriverException, CodeFailure;
+
+  /** Returns the typed driver that controls this implementation, if there is one. */
+  default Optional<TypedSteps> typed() {
+    return Optional.empty();
+  }
+
+  /** Returns the actions that cannot be triggered, with reasons. */
+  Map<String, String> unsupported();
+
+  /** Resets the implementation to the initial state with these values. */
+  Answer init(Map<String, TlaValue> state) throws DriverException, CodeFailure;
+
+  /** Asks the implementation to take a step. */
+  Answer step(ActionCall call) throws DriverException, CodeFailure;
+
+  /** Returns the steps that the implementation would accept, or empty if it cannot tell. */
+  Optional<List<LoggedCall>> enabled() throws DriverException, CodeFailure;
+
+  /**
+   * Stops a running command and checks that it sent no extra output. Called before a verdict is
+   * reported.
+   *
+   * @throws DriverException if there were more responses than requests, which invalidates any
+   *     verdict
+   */
+  default void finish() throws DriverException {}
+
+  /** Stops the implementation and releases its resources. */
+  @Override
+  void close();
+}

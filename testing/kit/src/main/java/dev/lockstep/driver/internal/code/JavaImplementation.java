@@ -1,0 +1,329 @@
+package dev.lockstep.driver.internal.code;
+
+import dev.lockstep.driver.Arguments;
+import dev.lockstep.driver.Driver;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.Step;
+import dev.lockstep.driver.internal.AdapterException;
+import dev.lockstep.driver.internal.CodeThread;
+import dev.lockstep.driver.internal.NotApplicableException;
+import dev.lockstep.driver.internal.ObservedValues;
+import dev.lockstep.driver.internal.PlainValues;
+import dev.lockstep.driver.internal.StepScript;
+import dev.lockstep.driver.internal.StepTimeoutException;
+import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.value.TlaValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An implementation that is controlled by a {@link Driver} in this JVM. A {@link CodeThread} makes
+ * the calls.
+ */
+public final class JavaImplementation implements CodeUnderTest {
+
+  private static final int MAX_STACK_FRAMES = 6;
+  private static final int MAX_CAUSES = 8;
+
+  /** The classes that are passed to drivers, and that throw if a driver misuses them. */
+  private static final Set<String> DRIVER_INPUT_CLASSES =
+      Set.of(Arguments.class.getName(), Setup.class.getName());
+
+  private final Supplier<? extends Driver> drivers;
+  private final Duration timeout;
+  private ObservedValues converter = new ObservedValues(Set.of());
+  private Map<String, Object> constants = Map.of();
+  private @Nullable Driver driver;
+  private final CodeThread thread;
+  private final boolean ownsThread;
+  private final Optional<TypedSteps> typed;
+
+  /** The steps of the current path, for the report about a step that never returns. */
+  private final List<ActionCall> path = new ArrayList<>();
+
+  /**
+   * Creates code that runs on a thread of its own.
+   *
+   * @param drivers creates the driver, and a new one after a driver has failed or hung
+   */
+  public JavaImplementation(Supplier<? extends Driver> drivers, Duration timeout) {
+    this.drivers = drivers;
+    this.timeout = timeout;
+    this.thread = CodeThread.separate();
+    this.ownsThread = true;
+    this.typed = Optional.empty();
+  }
+
+  /** Creates code with a single driver that runs on {@code thread}, which the caller closes. */
+  public JavaImplementation(Driver driver, CodeThread thread, Duration timeout) {
+    this.drivers = () -> driver;
+    this.timeout = timeout;
+    this.thread = thread;
+    this.ownsThread = false;
+    this.typed = driver instanceof TypedSteps steps ? Optional.of(steps) : Optional.empty();
+  }
+
+  @Override
+  public Optional<TypedSteps> typed() {
+    return typed;
+  }
+
+  @Override
+  public void open(TraceHeader header, SortedMap<String, TlaValue> values, Set<String> texts) {
+    constants = PlainValues.all(values);
+    converter = new ObservedValues(texts);
+  }
+
+  @Override
+  public Map<String, String> unsupported() {
+    return driver().unsupported();
+  }
+
+  @Override
+  public Answer init(Map<String, TlaValue> state) throws DriverException, CodeFailure {
+    Setup setup = new Setup(constants, PlainValues.all(state));
+    Driver used = driver();
+    path.clear();
+    return call(
+        () -> "init",
+        () -> {
+          typed.ifPresent(steps -> steps.startIn(state));
+          used.init(setup);
+          return new Answer(Reply.TAKEN, places(used.observe()));
+        });
+  }
+
+  @Override
+  public Answer step(ActionCall action) throws DriverException, CodeFailure {
+    Arguments arguments =
+        new Arguments(
+            typed.isPresent()
+                ? List.copyOf(action.arguments())
+                : PlainValues.all(action.arguments()));
+    Driver used = driver();
+    path.add(action);
+    return call(
+        () -> "step " + action,
+        () -> new Answer(ask(used, action.name(), arguments), places(used.observe())));
+  }
+
+  private static Reply ask(Driver driver, String action, Arguments arguments) throws Exception {
+    try {
+      if (!driver.isApplicable(action, arguments)) {
+        return Reply.NOT_APPLICABLE;
+      }
+      return driver.step(action, arguments) ? Reply.TAKEN : Reply.REFUSED;
+    } catch (NotApplicableException e) {
+      return Reply.NOT_APPLICABLE;
+    }
+  }
+
+  @Override
+  public Optional<List<LoggedCall>> enabled() throws DriverException, CodeFailure {
+    Optional<Collection<Step>> steps = call(() -> "enabled", driver()::enabled);
+    if (steps.isEmpty()) {
+      return Optional.empty();
+    }
+    List<LoggedCall> calls = new ArrayList<>();
+    for (Step step : steps.get()) {
+      List<LoggedValue> arguments = new ArrayList<>();
+      for (Object argument : step.arguments()) {
+        arguments.add(logged("an argument of " + step.action(), argument));
+      }
+      calls.add(LoggedCall.of(step.action(), arguments));
+    }
+    return Optional.of(calls);
+  }
+
+  @Override
+  public void close() {
+    if (typed.isPresent()) {
+      // A typed driver also closes the instance that failed.
+      driver();
+    }
+    if (driver != null) {
+      try {
+        call(() -> "close", this::closeDriver);
+      } catch (CodeFailure | DriverException e) {
+        // The verdict is already known, and a failure to close the driver does not change it.
+        driver = null;
+      }
+    }
+    if (ownsThread) {
+      thread.close();
+    }
+  }
+
+  private boolean closeDriver() throws Exception {
+    if (driver != null) {
+      driver.close();
+    }
+    return true;
+  }
+
+  private Driver driver() {
+    Driver used = driver;
+    if (used == null) {
+      used = drivers.get();
+      driver = used;
+    }
+    return used;
+  }
+
+  /**
+   * Returns whether the driver is certainly to blame, because it misused an object that it was
+   * given. Any other exception may be a failure of the code.
+   */
+  private static boolean isAdapterError(Throwable failure) {
+    return DRIVER_INPUT_CLASSES.contains(caller(failure));
+  }
+
+  /**
+   * Returns the first class in the stack trace that is not in the JDK. That class either threw the
+   * exception or caused it, for example with a bad list index.
+   */
+  private static String caller(Throwable failure) {
+    return Stream.of(failure.getStackTrace())
+        .map(StackTraceElement::getClassName)
+        .dropWhile(place -> place.startsWith("java."))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static DriverException adapterError(String description, Throwable cause) {
+    return new DriverException(
+        "the adapter cannot answer " + description + ": " + cause,
+        String.join("\n    ", stack(cause)),
+        cause);
+  }
+
+  private <T> T call(Supplier<String> description, Callable<T> method)
+      throws CodeFailure, DriverException {
+    try {
+      return thread.call(
+          method,
+          timeout,
+          () -> late(description.get()) + ", on the path " + new StepScript(0, path).toJava());
+    } catch (StepTimeoutException e) {
+      driver = null;
+      throw new CodeFailure(true, late(description.get()), stack(e), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      if (!ownsThread) {
+        throw new DriverException(
+            "the test's thread was interrupted at " + description.get(),
+            "If the code interrupts its own thread, clear the flag in that step.",
+            e);
+      }
+      throw new CodeFailure(true, description.get() + " was interrupted", List.of());
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      if (cause instanceof DriverException mistake) {
+        throw mistake;
+      }
+      if (cause instanceof AdapterException) {
+        throw new DriverException(String.valueOf(cause.getMessage()), "", cause.getCause());
+      }
+      driver = null;
+      if (isAdapterError(cause)) {
+        throw adapterError(description.get(), cause);
+      }
+      throw new CodeFailure(false, description.get() + " threw " + cause, stack(cause), cause);
+    }
+  }
+
+  private String late(String description) {
+    return description + " did not return within " + seconds(timeout);
+  }
+
+  public static String seconds(Duration duration) {
+    return duration.toMillis() % 1000 == 0
+        ? duration.toSeconds() + " s"
+        : duration.toMillis() + " ms";
+  }
+
+  /**
+   * Returns the first frames of an exception and of its causes, with at least one of the user's.
+   */
+  private static List<String> stack(Throwable failure) {
+    List<String> lines = new ArrayList<>();
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+      if (depth > 0) {
+        lines.add("caused by " + cause);
+      }
+      List<StackTraceElement> frames = List.of(cause.getStackTrace());
+      long inJdk =
+          frames.stream()
+              .takeWhile(frame -> frame.getClassName().matches("(java|jdk|sun)\\..*"))
+              .count();
+      frames.stream()
+          .skip(Math.max(0, inJdk - 1))
+          .takeWhile(
+              frame ->
+                  !frame.getClassName().equals(JavaImplementation.class.getName())
+                      && !frame.getClassName().startsWith("jdk.internal.reflect."))
+          .limit(MAX_STACK_FRAMES)
+          .forEach(frame -> lines.add("at " + frame));
+      cause = cause.getCause();
+    }
+    return lines;
+  }
+
+  private SortedMap<Place, LoggedValue> places(@Nullable Map<String, ?> observed)
+      throws DriverException {
+    if (observed == null) {
+      throw new DriverException(
+          "observe() returned null", "Return an empty map if nothing can be observed.");
+    }
+    SortedMap<Place, LoggedValue> places = new TreeMap<>();
+    for (Map.Entry<String, ?> entry : observed.entrySet()) {
+      places.put(place(entry.getKey()), logged(entry.getKey(), entry.getValue()));
+    }
+    return places;
+  }
+
+  public static Place place(String text) throws DriverException {
+    try {
+      return Place.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new DriverException(
+          "'" + text + "' is observed, but is not a valid place: " + e.getMessage(),
+          "A place is a variable of the spec, or a path into one, such as rmState/rm1.",
+          e);
+    }
+  }
+
+  private LoggedValue logged(String description, @Nullable Object value) throws DriverException {
+    if (value == null) {
+      throw new DriverException(
+          description + " is null, which TLA+ does not have", "Leave out what cannot be seen.");
+    }
+    try {
+      return converter.convert(value);
+    } catch (IllegalArgumentException e) {
+      throw new DriverException(
+          description + " is not a TLA+ value: " + e.getMessage(),
+          "Return strings, numbers, booleans, lists, sets, maps, records or enums.",
+          e);
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package dev.lockstep.driver.internal.code;
+
+import dev.lockstep.driver.CommandLine;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.value.TlaValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An implementation that runs in an external process. The process is started from a command, and is
+ * controlled through the line protocol of {@code lockstep drive}. If the process exits, or is
+ * killed because it hangs, a new one is started for the next path (sequence of steps) that is
+ * tested.
+ */
+public final class PipedImplementation implements CodeUnderTest {
+
+  private final CommandLine command;
+  private @Nullable DriveProcess process;
+  private @Nullable TraceHeader header;
+  private Map<String, String> unsupported = Map.of();
+  private boolean saysEnabled;
+
+  public PipedImplementation(CommandLine command) {
+    this.command = command;
+  }
+
+  @Override
+  public void open(TraceHeader named, SortedMap<String, TlaValue> constants, Set<String> texts)
+      throws DriverException, CodeFailure {
+    header = named;
+    ensureRunning();
+  }
+
+  @Override
+  public Map<String, String> unsupported() {
+    return unsupported;
+  }
+
+  @Override
+  public Answer init(Map<String, TlaValue> state) throws DriverException, CodeFailure {
+    if (command.restartEach()) {
+      finish();
+    }
+    SortedMap<String, LoggedValue> values = new TreeMap<>();
+    state.forEach((name, value) -> values.put(name, LoggedValue.of(value)));
+    AdapterResponse answer = ask(AdapterRequest.init(values), "init");
+    return new Answer(Reply.TAKEN, answer.state.isPresent() ? answer.state.get() : observe());
+  }
+
+  @Override
+  public Answer step(ActionCall call) throws DriverException, CodeFailure {
+    String description = "step " + call;
+    AdapterResponse answer = ask(AdapterRequest.step(call), description);
+    Reply reply = reply(answer);
+    return new Answer(reply, answer.state.isPresent() ? answer.state.get() : observe());
+  }
+
+  private Reply reply(AdapterResponse answer) throws DriverException, CodeFailure {
+    if (!answer.applicable) {
+      if (answer.accepted.orElse(false)) {
+        throw ensureRunning().protocolError("a step that is not applicable cannot be accepted");
+      }
+      return Reply.NOT_APPLICABLE;
+    }
+    if (answer.accepted.isEmpty()) {
+      throw ensureRunning()
+          .protocolError(
+              "an answer to a step needs \"accepted\": true or false, or \"applicable\": false");
+    }
+    return answer.accepted.get() ? Reply.TAKEN : Reply.REFUSED;
+  }
+
+  private SortedMap<Place, LoggedValue> observe() throws DriverException, CodeFailure {
+    AdapterResponse answer = ask(AdapterRequest.observe(), "observe");
+    if (answer.state.isEmpty()) {
+      throw ensureRunning().protocolError("an answer to observe needs \"state\": an object");
+    }
+    return answer.state.get();
+  }
+
+  @Override
+  public Optional<List<LoggedCall>> enabled() throws DriverException, CodeFailure {
+    if (!saysEnabled) {
+      return Optional.empty();
+    }
+    AdapterResponse answer = ask(AdapterRequest.enabled(), "enabled");
+    if (answer.enabled.isEmpty()) {
+      throw ensureRunning()
+          .protocolError("an answer to enabled needs \"enabled\": an array of steps");
+    }
+    return answer.enabled;
+  }
+
+  private AdapterResponse ask(String request, String description)
+      throws DriverException, CodeFailure {
+    DriveProcess asked = ensureRunning();
+    try {
+      AdapterResponse answer = asked.exchange(request, description, command.stepTimeout());
+      if (answer.adapterError.isPresent()) {
+        throw new DriverException(
+            "the adapter cannot answer " + description + ": " + answer.adapterError.get(),
+            String.join("\n    ", asked.lastErrors()));
+      }
+      if (answer.error.isPresent()) {
+        throw new CodeFailure(
+            false,
+            description + " answered with an error: " + answer.error.get(),
+            asked.lastErrors());
+      }
+      return answer;
+    } catch (CodeFailure e) {
+      killProcess();
+      throw e;
+    }
+  }
+
+  /** Returns the process. If none is running, starts one and exchanges the hello messages. */
+  private DriveProcess ensureRunning() throws DriverException, CodeFailure {
+    DriveProcess known = process;
+    if (known != null) {
+      return known;
+    }
+    if (header == null) {
+      throw new IllegalStateException("not opened");
+    }
+    DriveProcess started = DriveProcess.start(command);
+    process = started;
+    try {
+      AdapterResponse hello =
+          started.exchange(AdapterRequest.hello(header), "hello", command.startTimeout());
+      if (hello.version.isEmpty() || hello.version.get() != AdapterRequest.VERSION) {
+        throw started.protocolError(
+            "an answer to hello needs \"lockstep-drive\": "
+                + AdapterRequest.VERSION
+                + ", the version of the protocol");
+      }
+      unsupported = hello.unsupported;
+      saysEnabled = hello.saysEnabled;
+      return started;
+    } catch (CodeFailure e) {
+      // The code under test never started, so this is not its fault.
+      killProcess();
+      throw new DriverException(
+          "the command did not say hello: " + e.getMessage(),
+          e.details().isEmpty()
+              ? "It must answer the first line on its standard input;"
+                  + " docs/reference/drive-protocol.md."
+              : "It wrote to standard error: " + String.join("\n    ", e.details()),
+          e);
+    } catch (DriverException e) {
+      killProcess();
+      throw e;
+    }
+  }
+
+  /** Kills a process that can no longer be used. */
+  private void killProcess() {
+    if (process != null) {
+      process.kill();
+      process = null;
+    }
+  }
+
+  @Override
+  public void finish() throws DriverException {
+    DriveProcess ended = process;
+    process = null;
+    if (ended != null) {
+      ended.finish();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (process != null) {
+      process.quit();
+      process = null;
+    }
+  }
+}

@@ -1,0 +1,304 @@
+package dev.lockstep.driver.internal.cover;
+
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Finding;
+import dev.lockstep.driver.Finding.Kind;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.judge.FindingException;
+import dev.lockstep.driver.internal.judge.Findings;
+import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialWalk;
+import dev.lockstep.paths.StateGraph;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.SpecException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Searches for the shortest run that shows a difference between the code and the spec. It starts
+ * from a run that shows the difference, and works in three phases.
+ *
+ * <ol>
+ *   <li>The steps of that run are repeated. If the difference does not recur, the code is not
+ *       deterministic.
+ *   <li>The states are visited in order of their distance from the start. The code is driven to
+ *       each state by the shortest path, and then takes each step that could show the difference.
+ *   <li>The second phase may find no shorter run, for example because the difference depends on the
+ *       path. In that case, steps are removed from the original run as long as it still shows a
+ *       difference.
+ * </ol>
+ *
+ * <p>The second and the third phase each have a time limit, in case the code is slow.
+ */
+final class FindingShrinker {
+
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final List<String> HIDDEN_STATE_NOTE =
+      List.of(
+          "It depends on the steps before: on the shortest way to the same state, the code does",
+          "what the spec says. So it remembers something that is not observed.");
+
+  private final TrialContext context;
+  private final StateGraph graph;
+  private final CodeUnderTest code;
+
+  /** The action whose differences count, or empty if all count. */
+  private final String onlyAction;
+
+  private TrialWalk lastFound;
+  private long start = System.nanoTime();
+
+  /**
+   * Prepares the search.
+   *
+   * @param onlyAction the action whose differences count, or empty if all count
+   */
+  FindingShrinker(TrialContext context, StateGraph graph, CodeUnderTest code, String onlyAction) {
+    this.context = context;
+    this.lastFound = new TrialWalk(context, code);
+    this.onlyAction = onlyAction;
+    this.graph = graph;
+    this.code = code;
+  }
+
+  /**
+   * A run to try: its initial state, its steps, and whether it ends by asking for the enabled
+   * steps.
+   */
+  private record Candidate(int start, List<ActionCall> calls, boolean asksEnabled) {}
+
+  /** Returns the finding with the shortest run that can be found. */
+  Finding shortest(TrialWalk walk, Finding found) throws DriverException, SpecException {
+    List<ActionCall> calls = new ArrayList<>(walk.calls());
+    boolean asksEnabled = found.kind() == Kind.OFFERED || found.kind() == Kind.NOT_OFFERED;
+    if (!asksEnabled) {
+      found.action().ifPresent(calls::add);
+    }
+    int first = walk.firstState();
+    Candidate same = new Candidate(first, calls, asksEnabled);
+    Optional<Finding> again = attempt(same);
+    if (again.isEmpty()) {
+      return Findings.notRepeated(found);
+    }
+    Finding best = again.get();
+    if (found.kind() == Kind.TIMED_OUT && best.kind() != Kind.TIMED_OUT) {
+      // The call that hangs may have disturbed the second attempt.
+      return found;
+    }
+    if (best.kind() == Kind.INITIAL_STATE || best.kind() == Kind.TIMED_OUT) {
+      return best;
+    }
+    Optional<Finding> nearest = searchShortestPaths(best, asksEnabled);
+    if (nearest.isPresent()) {
+      return nearest.get();
+    }
+    start = System.nanoTime();
+    Finding shrunk = removeSteps(best, same);
+    return dependsOnHiddenState(shrunk, asksEnabled)
+        ? Findings.withDetails(shrunk, HIDDEN_STATE_NOTE)
+        : shrunk;
+  }
+
+  /**
+   * Returns whether the code follows the spec if it reaches the same state by the shortest path.
+   */
+  private boolean dependsOnHiddenState(Finding finding, boolean asksEnabled)
+      throws DriverException, SpecException {
+    if (lastFound.belief().size() != 1) {
+      // The state of the spec is ambiguous.
+      return false;
+    }
+    int state = lastFound.belief().first();
+    TrialWalk walk = new TrialWalk(context, code);
+    try {
+      walk.start(graph.startOf(state));
+      for (int edge : graph.shortestPath(state)) {
+        if (walk.isLeftOpen()) {
+          return false;
+        }
+        walk.take(graph.call(edge));
+      }
+      if (walk.isLeftOpen() || !walk.belief().equals(Set.of(state))) {
+        // The code chose another outcome along the path, and is in a different state.
+        return false;
+      }
+      if (asksEnabled) {
+        walk.askEnabled();
+      } else if (finding.action().isPresent()) {
+        walk.take(finding.action().get());
+      }
+      return true;
+    } catch (FindingException e) {
+      return false;
+    }
+  }
+
+  private boolean isRelevant(ActionCall call) {
+    return onlyAction.isEmpty() || call.name().equals(onlyAction);
+  }
+
+  private boolean isOutOfTime() {
+    return System.nanoTime() - start > SEARCH_TIMEOUT.toNanos();
+  }
+
+  /** Takes the steps of a candidate, and returns the difference that they show, if any. */
+  private Optional<Finding> attempt(Candidate candidate) throws DriverException, SpecException {
+    TrialWalk walk = new TrialWalk(context, code);
+    try {
+      walk.start(candidate.start());
+      for (ActionCall call : candidate.calls()) {
+        if (walk.isLeftOpen()) {
+          return Optional.empty();
+        }
+        walk.take(call);
+      }
+      if (candidate.asksEnabled() && !walk.isLeftOpen()) {
+        walk.askEnabled();
+      }
+      return Optional.empty();
+    } catch (FindingException e) {
+      if (!e.finding().action().map(this::isRelevant).orElse(onlyAction.isEmpty())) {
+        return Optional.empty();
+      }
+      lastFound = walk;
+      return Optional.of(e.finding());
+    }
+  }
+
+  /**
+   * Tries the shortest path to each state, nearest first, until the runs get longer than {@code
+   * best}.
+   */
+  private Optional<Finding> searchShortestPaths(Finding best, boolean asksEnabled)
+      throws DriverException, SpecException {
+    boolean forbidden = best.kind() == Kind.FORBIDDEN || best.kind() == Kind.CHANGED_BY_REFUSAL;
+    for (int state = 0; state < graph.states(); state++) {
+      int depth = graph.depth(state);
+      if (depth + (asksEnabled ? 0 : 1) > best.length()) {
+        return Optional.empty();
+      }
+      List<ActionCall> path = new ArrayList<>();
+      for (int edge : graph.shortestPath(state)) {
+        path.add(graph.call(edge));
+      }
+      Optional<Finding> found =
+          asksEnabled
+              ? attempt(new Candidate(graph.startOf(state), path, true))
+              : forbidden ? tryForbiddenSteps(state, path) : tryAllowedSteps(state, path);
+      if (found.isEmpty()
+          && forbidden
+          && !context.rules(best.action().orElseThrow()).outputs().isEmpty()) {
+        // A wrong return value turns an allowed step into a forbidden one.
+        found = tryAllowedSteps(state, path);
+      }
+      if (found.isPresent()) {
+        return found.map(Findings::markedShortest);
+      }
+      if (isOutOfTime()) {
+        return Optional.empty();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Finding> tryAllowedSteps(int state, List<ActionCall> path)
+      throws DriverException, SpecException {
+    Set<ActionCall> calls = new LinkedHashSet<>();
+    for (int edge = graph.firstEdge(state); edge < graph.endOfEdges(state); edge++) {
+      calls.add(graph.call(edge));
+    }
+    calls.addAll(context.beyondBounds(state));
+    calls.removeIf(call -> !isRelevant(call));
+    for (ActionCall call : calls) {
+      Optional<Finding> found =
+          attempt(new Candidate(graph.startOf(state), plus(path, call), false));
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Tries all forbidden steps in one walk, and then repeats the one that differs on its own. */
+  private Optional<Finding> tryForbiddenSteps(int state, List<ActionCall> path)
+      throws DriverException, SpecException {
+    Set<ActionCall> allowed = context.allowed(Set.of(state));
+    List<ActionCall> tried = new ArrayList<>(path);
+    for (ActionCall call : context.universe()) {
+      if (isRelevant(call) && context.forbids(call, allowed)) {
+        tried.add(call);
+      }
+    }
+    Optional<Finding> found = attempt(new Candidate(graph.startOf(state), tried, false));
+    Optional<ActionCall> last = found.flatMap(Finding::action);
+    return last.isEmpty()
+        ? Optional.empty()
+        : attempt(new Candidate(graph.startOf(state), plus(path, last.get()), false));
+  }
+
+  private static List<ActionCall> plus(List<ActionCall> path, ActionCall call) {
+    List<ActionCall> longer = new ArrayList<>(path);
+    longer.add(call);
+    return longer;
+  }
+
+  /** Removes steps from a run: first all refused steps, then ever smaller blocks of steps. */
+  private Finding removeSteps(Finding found, Candidate candidate)
+      throws DriverException, SpecException {
+    Finding best = found;
+    List<ActionCall> calls = callsOf(found, candidate.asksEnabled());
+    Optional<Finding> without =
+        attempt(withCalls(candidate, acceptedCalls(found, candidate.asksEnabled())));
+    if (without.isPresent()) {
+      best = without.get();
+      calls = callsOf(best, candidate.asksEnabled());
+    }
+    int before = Integer.MAX_VALUE;
+    while (calls.size() < before && !isOutOfTime()) {
+      before = calls.size();
+      for (int size = Math.max(1, calls.size() / 2); size > 0; size /= 2) {
+        for (int from = 0;
+            from + size < calls.size() + (candidate.asksEnabled() ? 1 : 0) && !isOutOfTime(); ) {
+          List<ActionCall> fewer = new ArrayList<>(calls.subList(0, from));
+          fewer.addAll(calls.subList(from + size, calls.size()));
+          Optional<Finding> still = attempt(withCalls(candidate, fewer));
+          if (still.isPresent()) {
+            best = still.get();
+            calls = callsOf(best, candidate.asksEnabled());
+          } else {
+            from += size;
+          }
+        }
+      }
+    }
+    return best;
+  }
+
+  private static Candidate withCalls(Candidate candidate, List<ActionCall> calls) {
+    return new Candidate(candidate.start(), calls, candidate.asksEnabled());
+  }
+
+  /** Returns the steps of a run up to the difference, which may come before the candidate's end. */
+  private static List<ActionCall> callsOf(Finding finding, boolean asksEnabled) {
+    List<ActionCall> calls = new ArrayList<>();
+    finding.run().forEach(step -> step.action().ifPresent(calls::add));
+    if (!asksEnabled) {
+      finding.action().ifPresent(calls::add);
+    }
+    return calls;
+  }
+
+  private static List<ActionCall> acceptedCalls(Finding finding, boolean asksEnabled) {
+    List<ActionCall> calls = callsOf(finding, asksEnabled);
+    finding.refusals().stream()
+        .sorted(Comparator.reverseOrder())
+        .forEach(index -> calls.remove(index - 1));
+    return calls;
+  }
+}

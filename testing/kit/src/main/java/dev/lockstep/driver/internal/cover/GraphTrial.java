@@ -1,0 +1,551 @@
+package dev.lockstep.driver.internal.cover;
+
+import static dev.lockstep.kit.internal.Tasks.since;
+import static dev.lockstep.kit.internal.Texts.format;
+
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Finding;
+import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.TrialReport;
+import dev.lockstep.driver.TrialReport.OtherWaysTaken;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.DriveProgress;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.judge.FindingException;
+import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialWalk;
+import dev.lockstep.driver.internal.summary.DriveSummary;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.paths.Cover;
+import dev.lockstep.paths.Covering;
+import dev.lockstep.paths.Explorer;
+import dev.lockstep.paths.Path;
+import dev.lockstep.paths.StateGraph;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.Activity;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Runs the code along paths that cover the state graph of a model, and tries the forbidden steps in
+ * each state. A difference between code and spec is reproduced and shortened.
+ */
+public final class GraphTrial {
+
+  private static final String INTERRUPTED = "it was interrupted";
+  private static final int RETRY_ROUNDS = 3;
+
+  /** On the extra paths, a forbidden step is tried before one in this many steps. */
+  private static final int FORBIDDEN_STEP_RATE = 4;
+
+  private static final int NO_STEP = -1;
+
+  private static final long MIN_EXTRA_STEPS = 2_000;
+  private static final long MAX_EXTRA_STEPS = 100_000;
+
+  private final BoundedModel model;
+  private final CodeUnderTest code;
+  private final TrialOptions options;
+  private final Consumer<DriveProgress> listener;
+  private final long start = System.nanoTime();
+  private final TrialContext context;
+  private final StateGraph graph;
+  private final StateGraph fullGraph;
+  private final GraphCoverage covered;
+
+  /** The findings, keyed by the action that differs. Only the last one can have no action. */
+  private final Map<String, Finding> differences = new LinkedHashMap<>();
+
+  /** The nanoseconds that were spent on exploring the spec and on shortening runs. */
+  private long overheadNanos;
+
+  private final DriveSummary summary = new DriveSummary();
+  private Optional<String> exhausted;
+
+  /** The current or most recent walk. */
+  private TrialWalk walk;
+
+  /** Thrown when a budget runs out. */
+  private static final class BudgetExhaustedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    BudgetExhaustedException(String which) {
+      super(which);
+    }
+  }
+
+  /** Explores the model. */
+  public GraphTrial(
+      BoundedModel model,
+      CodeUnderTest code,
+      TrialOptions options,
+      Consumer<DriveProgress> listener)
+      throws SpecException {
+    this.model = model;
+    this.code = code;
+    this.options = options;
+    this.listener = listener;
+    Activity.enter("the states were explored");
+    Spec spec = model.spec();
+    Consumer<Explorer.Progress> exploring =
+        progress ->
+            listener.accept(new DriveProgress("exploring the spec", 0, progress.edges(), 0));
+    this.fullGraph = Explorer.explore(spec, options.exploration(), exploring);
+    Set<String> unsupported = code.unsupported().keySet();
+    if (unsupported.isEmpty()) {
+      this.graph = fullGraph;
+    } else if (spec.reduction().view() || !spec.reduction().permutations().isEmpty()) {
+      this.graph = Explorer.exploreWithout(spec, unsupported, options.exploration(), exploring);
+    } else {
+      this.graph = fullGraph.without(unsupported);
+    }
+    Set<ActionCall> universe = new LinkedHashSet<>(fullGraph.calls());
+    universe.addAll(graph.calls());
+    universe.removeIf(call -> unsupported.contains(call.name()));
+    this.context = TrialContext.of(model, code, graph, universe, options.freedom());
+    code.typed().ifPresent(driver -> driver.expect(universe));
+    this.covered = new GraphCoverage(graph);
+    this.overheadNanos = System.nanoTime() - start;
+    this.exhausted = graph.exhausted();
+    this.walk = new TrialWalk(context, code);
+  }
+
+  /** Computes the paths. An unbounded spec can have states that are too deep for any path. */
+  private Covering covering() throws DriverException {
+    try {
+      return Covering.of(graph, options.cover(), options.maxLength(), options.seed());
+    } catch (IllegalArgumentException e) {
+      if (graph.exhausted().isEmpty()) {
+        throw e;
+      }
+      throw new DriverException(
+          "the spec has too many states to try ("
+              + graph.exhausted().get()
+              + "), and "
+              + e.getMessage()
+              + ": limit the values that grow, with a CONSTRAINT in the configuration",
+          "",
+          e);
+    }
+  }
+
+  /**
+   * Drives the code.
+   *
+   * @throws IllegalArgumentException if paths of the maximum length cannot cover the model
+   */
+  public DriveSummary run() throws DriverException, SpecException {
+
+    Activity.enter("the code was driven");
+    Covering covering = covering();
+    try {
+      for (Path path : covering.paths()) {
+        runPart(() -> follow(path));
+      }
+      for (int attempt = 0; attempt < RETRY_ROUNDS; attempt++) {
+        retryUntakenSteps();
+      }
+      tryStepsBehindChoices();
+      probeRemainingStates();
+      if (options.probe()) {
+        tryBeyondBounds();
+      }
+      context.recordUntestedReads(options.probe());
+      walkExtraPaths();
+    } catch (FindingException e) {
+      Finding found = e.finding();
+      if (isInterrupted() && found.kind() == Finding.Kind.CODE_FAILED) {
+        // Ctrl-C also terminates the command, so this is not a failure of the code.
+        exhausted = exhausted.or(() -> Optional.of(INTERRUPTED));
+      } else {
+        Finding shorter = shortest(found);
+        differences.put(nameOf(found), isInterrupted() ? found : shorter);
+      }
+    } catch (BudgetExhaustedException e) {
+      exhausted = exhausted.or(() -> Optional.of(String.valueOf(e.getMessage())));
+    }
+    code.finish();
+    return summarize();
+  }
+
+  /** A part of the trial, which ends at a difference between code and spec. */
+  private interface Part {
+    void run() throws FindingException, DriverException, SpecException, BudgetExhaustedException;
+  }
+
+  /**
+   * Runs a part of the trial. If the options say to keep going, records a difference and returns.
+   */
+  private void runPart(Part part)
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    try {
+      part.run();
+    } catch (FindingException e) {
+      Finding found = e.finding();
+      if (!options.keepGoing() || found.action().isEmpty() || isInterrupted()) {
+        throw e;
+      }
+      if (walk.belief().size() == 1) {
+        covered.recordRefused(walk.belief().first(), found.action().get());
+      }
+      if (!differences.containsKey(nameOf(found))) {
+        differences.put(nameOf(found), shortest(found));
+        if (found.kind() == Finding.Kind.TIMED_OUT) {
+          covered.avoid(nameOf(found));
+        }
+      }
+    }
+  }
+
+  private static String nameOf(Finding finding) {
+    return finding.action().map(ActionCall::name).orElse("");
+  }
+
+  private Finding shortest(Finding finding) throws DriverException, SpecException {
+    listener.accept(
+        new DriveProgress(
+            "looking for a short run", summary.steps, covered.taken.cardinality(), 0));
+    String only = options.keepGoing() ? nameOf(finding) : "";
+    Activity.update(activity -> activity.setProvisional(finding));
+    long before = System.nanoTime();
+    Finding shortest = new FindingShrinker(context, graph, code, only).shortest(walk, finding);
+    overheadNanos += System.nanoTime() - before;
+    return shortest;
+  }
+
+  /** Retries the steps that no path took because the code chose another of several outcomes. */
+  private void retryUntakenSteps()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    if (options.cover() != Cover.EDGES) {
+      return;
+    }
+    ShortestPathTree ways = new ShortestPathTree(graph, covered.refused);
+    for (int edge = covered.taken.nextClearBit(0);
+        edge < graph.edges();
+        edge = covered.taken.nextClearBit(edge + 1)) {
+      Optional<Path> path =
+          covered.refused.get(edge) ? Optional.empty() : ways.pathEndingWith(edge);
+      if (path.isPresent()) {
+        runPart(() -> follow(path.get()));
+      }
+    }
+  }
+
+  /**
+   * Tries the remaining steps along paths that consist only of steps which the code was seen to
+   * take. Where the code has a choice of outcomes, no other path gets there.
+   */
+  private void tryStepsBehindChoices()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    boolean isNew = options.cover() == Cover.EDGES;
+    while (isNew && covered.taken.cardinality() < graph.edges()) {
+      isNew = false;
+      ShortestPathTree ways = new ShortestPathTree(graph, covered.notTakenYet());
+      for (int edge = covered.tried.nextClearBit(0);
+          edge < graph.edges();
+          edge = covered.tried.nextClearBit(edge + 1)) {
+        Optional<Path> path =
+            covered.refused.get(edge) ? Optional.empty() : ways.pathEndingWith(edge);
+        if (path.isPresent()) {
+          runPart(() -> follow(path.get()));
+          isNew |= covered.tried.get(edge);
+        }
+      }
+    }
+  }
+
+  /** Returns a path to a state along steps that the code took, or else the shortest path. */
+  private Path pathTo(int state, ShortestPathTree taken) {
+    return taken
+        .pathTo(state)
+        .orElseGet(() -> new Path(graph.startOf(state), graph.shortestPath(state)));
+  }
+
+  /** Tries the forbidden steps in the states in which a difference interrupted the probing. */
+  private void probeRemainingStates()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    ShortestPathTree ways = new ShortestPathTree(graph, covered.notTakenYet());
+    for (int i = 0; i < differences.size() && options.probe(); i++) {
+      for (int state = covered.visited.nextSetBit(0);
+          state >= 0;
+          state = covered.visited.nextSetBit(state + 1)) {
+        if (!covered.probed.get(state)) {
+          Path path = pathTo(state, ways);
+          runPart(() -> follow(path));
+        }
+      }
+    }
+  }
+
+  /** Tries the steps that the spec allows but that lead outside the bounds of the model. */
+  private void tryBeyondBounds()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    ShortestPathTree ways = new ShortestPathTree(graph, covered.notTakenYet());
+    for (int state = covered.visited.nextSetBit(0);
+        state >= 0;
+        state = covered.visited.nextSetBit(state + 1)) {
+      for (ActionCall call : context.beyondBounds(state)) {
+        if (!differences.containsKey(call.name())) {
+          Path path = pathTo(state, ways);
+          int from = state;
+          runPart(() -> tryBeyondBounds(from, path, call));
+        }
+      }
+    }
+  }
+
+  private void tryBeyondBounds(int state, Path path, ActionCall call)
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    follow(path);
+    if (walk.belief().equals(Set.of(state)) && !walk.isLeftOpen()) {
+      countStep();
+      summary.beyondTried++;
+      walk.take(call);
+    }
+  }
+
+  /** Revisits the states along extra paths, because the code may depend on how it reached them. */
+  private void walkExtraPaths()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    long more = options.moreSteps();
+    if (more == TrialOptions.BY_SIZE) {
+      more =
+          options.cover() == Cover.EDGES
+              ? Math.clamp(summary.steps / 2, MIN_EXTRA_STEPS, MAX_EXTRA_STEPS)
+              : 0;
+    }
+    if (more == 0 || graph.edges() == 0) {
+      return;
+    }
+    long before = summary.steps;
+    ExtraPathGenerator others =
+        new ExtraPathGenerator(graph, covered.refused, options.maxLength(), options.seed());
+    List<ActionCall> universe = List.copyOf(context.universe());
+    Random random = new Random(options.seed());
+    long ways = 0;
+    // Count the attempts too, so that empty paths cannot cause an endless loop.
+    for (long tried = 0; tried < more && summary.steps - before < more; tried++) {
+      Path path = others.next();
+      if (path.length() > 0) {
+        ways++;
+        summary.otherWays = new OtherWaysTaken(ways, summary.steps - before, options.seed());
+        runPart(() -> followExtraPath(path, universe, random));
+        summary.otherWays = new OtherWaysTaken(ways, summary.steps - before, options.seed());
+      }
+    }
+  }
+
+  /**
+   * Walks an extra path, and occasionally tries a step that the spec forbids. If the code chooses
+   * another outcome than planned, the walk continues with a random step.
+   */
+  private void followExtraPath(Path path, List<ActionCall> universe, Random random)
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    walk = new TrialWalk(context, code);
+    walk.start(path.start());
+    for (int planned : path.edges()) {
+      if (options.probe() && random.nextInt(FORBIDDEN_STEP_RATE) == 0) {
+        ActionCall call = universe.get(random.nextInt(universe.size()));
+        if (!differences.containsKey(call.name())
+            && context.forbids(call, context.allowed(walk.belief()))) {
+          countStep();
+          walk.take(call);
+        }
+      }
+      int edge = walk.isLeftOpen() ? NO_STEP : nextStep(planned, random);
+      if (edge == NO_STEP) {
+        return;
+      }
+      countStep();
+      walk.take(graph.call(edge));
+    }
+  }
+
+  /** Returns the planned step, or a random step if the code is in another state. */
+  private int nextStep(int planned, Random random) {
+    if (walk.belief().contains(graph.source(planned))) {
+      return planned;
+    }
+    int state = walk.belief().first();
+    int first = graph.firstEdge(state);
+    int count = graph.endOfEdges(state) - first;
+    if (walk.belief().size() > 1 || count == 0) {
+      return NO_STEP;
+    }
+    int edge = first + random.nextInt(count);
+    return covered.refused.get(edge) ? NO_STEP : edge;
+  }
+
+  /** Walks a path until it ends or the code leaves it. */
+  private void follow(Path path)
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    summary.paths++;
+    walk = new TrialWalk(context, code);
+    walk.start(path.start());
+    checkCurrentState();
+    for (int edge : path.edges()) {
+      if (!walk.belief().contains(graph.source(edge)) || walk.isLeftOpen()) {
+        return;
+      }
+      if (options.keepGoing() && covered.refused.get(edge)) {
+        return;
+      }
+      ActionCall call = graph.call(edge);
+      SortedSet<Integer> before = walk.belief();
+      countStep();
+      if (before.size() == 1) {
+        covered.recordTried(before.first(), call);
+      }
+      if (walk.take(call) == TrialWalk.StepOutcome.TAKEN) {
+        covered.recordStep(before, walk.lastCall(), walk.belief());
+      } else if (walk.isLeftOpen()) {
+        if (walk.isRefused() && before.size() == 1) {
+          covered.recordRefused(before.first(), call);
+        }
+        return;
+      } else if (graph.target(edge) == graph.source(edge)) {
+        covered.taken.set(edge);
+      }
+      checkCurrentState();
+    }
+  }
+
+  /** Returns the coverage of all actions, including those that are never enabled in the model. */
+  private SortedMap<String, TrialReport.Coverage> actions() {
+    SortedMap<String, TrialReport.Coverage> actions = covered.actions();
+    Set<String> possible = new HashSet<>();
+    fullGraph.calls().forEach(call -> possible.add(call.name()));
+    for (String name : model.spec().actionLabels()) {
+      if (!possible.contains(name)) {
+        actions.putIfAbsent(name, new TrialReport.Coverage(0, 0));
+      }
+    }
+    return actions;
+  }
+
+  private boolean isInterrupted() {
+    return options.exploration().stop().getAsBoolean();
+  }
+
+  private void countStep() throws BudgetExhaustedException {
+    summary.steps++;
+    if (isInterrupted()) {
+      throw new BudgetExhaustedException(INTERRUPTED);
+    }
+    if (summary.steps > options.maxSteps()) {
+      throw new BudgetExhaustedException(
+          format("the limit of %,d steps was reached", options.maxSteps()));
+    }
+    if ((summary.steps & 0xff) == 0) {
+      listener.accept(
+          new DriveProgress(
+              "driving the code", summary.steps, covered.taken.cardinality(), graph.edges()));
+      Duration elapsed = since(start);
+      if (elapsed.compareTo(options.maxTime()) >= 0) {
+        throw new BudgetExhaustedException(
+            format("the limit of %.1f s was reached", options.maxTime().toMillis() / 1000.0));
+      }
+    }
+  }
+
+  private void checkCurrentState()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    if (walk.belief().size() != 1) {
+      return;
+    }
+    int state = walk.belief().first();
+    covered.visited.set(state);
+    if (!covered.asked.get(state)) {
+      ask(state);
+    }
+    if (options.probe() && !covered.probed.get(state)) {
+      probe(state);
+    }
+  }
+
+  private void ask(int state) throws FindingException, DriverException, SpecException {
+    try {
+      if (walk.askEnabled()) {
+        covered.asked.set(state);
+      }
+    } catch (FindingException e) {
+      // Otherwise a trial that keeps going would find the same difference on every visit.
+      covered.asked.set(state);
+      throw e;
+    }
+  }
+
+  /** Tries every step that the spec forbids in a state. */
+  private void probe(int state)
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    Set<ActionCall> allowed = context.allowed(Set.of(state));
+    for (ActionCall call : context.universe()) {
+      if (!context.forbids(call, allowed) || differences.containsKey(call.name())) {
+        continue;
+      }
+      countStep();
+      summary.forbiddenTried++;
+      switch (walk.take(call)) {
+        case WITHOUT_EFFECT -> summary.withoutEffect++;
+        case NOT_APPLICABLE -> summary.notApplicable++;
+        case TAKEN, REFUSED -> {}
+        case LEFT_OPEN -> {
+          return;
+        }
+      }
+    }
+    covered.probed.set(state);
+  }
+
+  private DriveSummary summarize() {
+    summary.findings = List.copyOf(differences.values());
+    if (differences.isEmpty() && exhausted.isEmpty() && options.cover() == Cover.EDGES) {
+      summary.notTaken = covered.notTaken();
+    }
+    covered.discardReads(context.reads().unconfirmedActions());
+    summary.states = covered.visited.cardinality();
+    summary.allStates = graph.states();
+    summary.edges = covered.taken.cardinality();
+    summary.allEdges = graph.edges();
+    summary.notSupported = Math.max(0L, (long) fullGraph.edges() - graph.edges());
+    summary.actions = actions();
+    summary.forbiddenStates = covered.probed.cardinality();
+    summary.enabledAsked = covered.asked.cardinality();
+    summary.unsupported = new TreeMap<>(code.unsupported());
+    summary.cut = graph.exhausted().isPresent();
+    summary.exhausted = exhausted;
+    summary.elapsed = since(start);
+    summary.driving = summary.elapsed.minusNanos(overheadNanos);
+    context.addTo(summary);
+    warnOfUntakenActions();
+    return summary;
+  }
+
+  private void warnOfUntakenActions() {
+    Set<String> untaken = new TreeSet<>(covered.actions().keySet());
+    untaken.removeAll(context.takenActions());
+    // These actions have warnings of their own.
+    untaken.removeAll(context.leftOut().keySet());
+    untaken.removeAll(context.reads().unconfirmedActions());
+    if (!untaken.isEmpty() && exhausted.isEmpty()) {
+      summary.warnings.add(
+          DriveCode.UNTAKEN_ACTION.with(
+              "no path led the code to a step of %s, so that code was not tested"
+                  .formatted(String.join(", ", untaken))));
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.lockstep.driver.internal.judge;
+
+import static dev.lockstep.kit.internal.Texts.count;
+
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.internal.values.ValueParts;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * Counts how often a variable, or a part of one, is missing from the state that an adapter reports
+ * for the code under test. An adapter may omit a value, but the value is then not compared with the
+ * spec. An omission is often the symptom of a bug in the code, such as a function that returns
+ * nothing.
+ */
+final class OmissionCounter {
+
+  /** The omissions of one variable, either as a whole or in part. */
+  private static final class Count {
+    long steps;
+    long starts;
+    String first = "";
+
+    void add(Optional<ActionCall> call, Place missing) {
+      // Prefer a step as the example, because at the start a result is often not set yet.
+      if (steps == 0 && (call.isPresent() || starts == 0)) {
+        first =
+            call.map(action -> ", first after " + action).orElse("")
+                + (missing.path().isEmpty() ? "" : "; " + missing + " was missing");
+      }
+      steps += call.isPresent() ? 1 : 0;
+      starts += call.isPresent() ? 0 : 1;
+    }
+
+    String describe() {
+      List<String> counts = new ArrayList<>();
+      if (starts > 0) {
+        counts.add("at the start of " + count(starts, "path"));
+      }
+      if (steps > 0) {
+        counts.add("after " + count(steps, "step"));
+      }
+      return String.join(" and ", counts) + first;
+    }
+  }
+
+  private final List<String> variables;
+  private final Map<String, Count> whole = new HashMap<>();
+  private final Map<String, Count> partial = new HashMap<>();
+
+  OmissionCounter(List<String> variables) {
+    this.variables = variables;
+  }
+
+  /**
+   * Counts the omissions in one response.
+   *
+   * @param call the step, or empty at the start of a path
+   * @param state a state of the spec that matches the response
+   */
+  void recordAnswer(
+      Optional<ActionCall> call, SortedMap<Place, LoggedValue> seen, Map<String, TlaValue> state) {
+    for (Map.Entry<String, TlaValue> variable : state.entrySet()) {
+      Place place = new Place(variable.getKey(), List.of());
+      Optional<Place> missing = firstMissing(place, variable.getValue(), seen);
+      if (missing.isPresent()) {
+        (hasParts(place, seen) ? partial : whole)
+            .computeIfAbsent(place.variable(), first -> new Count())
+            .add(call, missing.get());
+      }
+    }
+  }
+
+  /** Returns the first place in a value that the response does not determine. */
+  private static Optional<Place> firstMissing(
+      Place place, TlaValue value, SortedMap<Place, LoggedValue> seen) {
+    if (seen.containsKey(place)) {
+      return Optional.empty();
+    }
+    if (!hasParts(place, seen) || value instanceof TlaValue.SetOf) {
+      return Optional.of(place);
+    }
+    for (Map.Entry<String, TlaValue> part : ValueParts.byKeyText(value).entrySet()) {
+      Optional<Place> missing =
+          firstMissing(place.then(new Place.Key(part.getKey())), part.getValue(), seen);
+      if (missing.isPresent()) {
+        return missing;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether a part of {@code place} is observed. Its parts sort directly after it. */
+  private static boolean hasParts(Place place, SortedMap<Place, LoggedValue> seen) {
+    SortedMap<Place, LoggedValue> rest = seen.tailMap(place);
+    if (rest.isEmpty()) {
+      return false;
+    }
+    Place next = rest.firstKey();
+    int depth = place.path().size();
+    return next.variable().equals(place.variable())
+        && next.path().size() > depth
+        && next.path().subList(0, depth).equals(place.path());
+  }
+
+  /** Returns the warnings, given the variables that were observed at least once. */
+  List<String> warnings(Set<String> observed) {
+    List<String> warnings = new ArrayList<>();
+
+    for (String variable : variables) {
+      Count left = whole.get(variable);
+      if (left != null && observed.contains(variable)) {
+        warnings.add(variable + " was left out " + left.describe());
+      }
+      Count inPart = partial.get(variable);
+      if (inPart != null) {
+        warnings.add("a part of " + variable + " was left out " + inPart.describe());
+      }
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,102 @@
+package dev.lockstep.driver.internal.judge;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.paths.StateGraph;
+import dev.lockstep.tlc.ActionCall;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Compares the code's answers to steps that change nothing with the spec.
+ *
+ * <p>The spec allows either answer to such a step, so a wrong answer is no violation. But a
+ * <i>read</i>, which is a call that changes no state of the model, shows nothing except its answer.
+ * A read therefore counts as tested only if the code accepts it exactly where the spec allows it.
+ * For other calls, an adapter may always accept, or accept only if something changed. Only an
+ * action that deviates in both directions fits neither convention.
+ */
+public final class ReadCheck {
+
+  private final Set<ActionCall> reads;
+
+  /** The first deviation of each action, in case it turns out to be a read. */
+  private final Map<String, String> deviations = new HashMap<>();
+
+  private final Set<String> refusedThoughAllowed = new HashSet<>();
+  private final Set<String> acceptedThoughForbidden = new HashSet<>();
+
+  /** The first reason for each action whose steps without an effect do not count as tested. */
+  private final SortedMap<String, String> doubts = new TreeMap<>();
+
+  /** Creates a check that learns the reads from the steps that are taken. */
+  public ReadCheck() {
+    reads = new LinkedHashSet<>();
+  }
+
+  public ReadCheck(StateGraph graph) {
+    BitSet staying = new BitSet();
+    BitSet moving = new BitSet();
+    for (int edge = 0; edge < graph.edges(); edge++) {
+      (graph.source(edge) == graph.target(edge) ? staying : moving).set(graph.callIndex(edge));
+    }
+    staying.andNot(moving);
+    reads = new LinkedHashSet<>(staying.stream().mapToObj(graph.calls()::get).toList());
+  }
+
+  /**
+   * Records that the code changed nothing, and accepted a forbidden step or refused an allowed one.
+   */
+  public void recordDeviation(ActionCall call, boolean isAccepted) {
+    String action = call.name();
+    (isAccepted ? acceptedThoughForbidden : refusedThoughAllowed).add(action);
+    if (reads.contains(call)
+        || (acceptedThoughForbidden.contains(action) && refusedThoughAllowed.contains(action))) {
+      doubts.computeIfAbsent(action, first -> describe(call, isAccepted));
+    }
+    deviations.computeIfAbsent(action, first -> describe(call, isAccepted));
+  }
+
+  private static String describe(ActionCall call, boolean isAccepted) {
+    return "the code %s %s where the spec %s it. Accept such a step exactly where the spec allows it"
+        .formatted(isAccepted ? "accepted" : "refused", call, isAccepted ? "forbids" : "allows");
+  }
+
+  /** Records that no step of an action has changed the state. */
+  public void recordRead(String action) {
+    reads.add(new ActionCall(action, List.of()));
+    Optional.ofNullable(deviations.get(action)).ifPresent(why -> doubts.putIfAbsent(action, why));
+  }
+
+  /** Records the actions whose forbidden steps are not tried, so that any read would pass. */
+  public void recordNoProbes(Predicate<ActionCall> isUntested) {
+    reads.stream()
+        .filter(isUntested)
+        .forEach(
+            call -> doubts.putIfAbsent(call.name(), "steps that the spec forbids were not tried"));
+  }
+
+  /** Returns the actions whose steps without an effect do not count as tested. */
+  public Set<String> unconfirmedActions() {
+    return doubts.keySet();
+  }
+
+  public List<Diagnostic> warnings() {
+    return doubts.entrySet().stream()
+        .map(
+            doubt ->
+                DriveCode.UNCONFIRMED_READ.with(
+                    "%s may be wrong, because only the answer can test a step that changes nothing, and %s"
+                        .formatted(doubt.getKey(), doubt.getValue())))
+        .toList();
+  }
+}

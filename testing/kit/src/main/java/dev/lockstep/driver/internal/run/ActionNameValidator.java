@@ -1,0 +1,33 @@
+package dev.lockstep.driver.internal.run;
+
+import dev.lockstep.catalog.Nearest;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.paths.BoundedModel;
+import java.util.Collection;
+import java.util.Set;
+
+/** Validates the action names that a user specifies. */
+final class ActionNameValidator {
+
+  private ActionNameValidator() {}
+
+  /**
+   * Checks that the spec has all of {@code actions}.
+   *
+   * @param where the option or field that lists them, for the error message
+   */
+  static void check(String where, Collection<String> actions, BoundedModel model)
+      throws DriverException {
+    Set<String> known = model.spec().actionLabels();
+    for (String action : actions) {
+      if (!known.contains(action)) {
+        throw new DriverException(
+            where
+                + ": the spec has no action "
+                + action
+                + Nearest.to(action, known).map(near -> " (did you mean " + near + "?)").orElse(""),
+            "Its actions are: " + String.join(", ", known) + ".");
+      }
+    }
+  }
+}

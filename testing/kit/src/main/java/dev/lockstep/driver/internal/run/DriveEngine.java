@@ -1,0 +1,86 @@
+package dev.lockstep.driver.internal.run;
+
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Rerun;
+import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.DriveProgress;
+import dev.lockstep.driver.internal.code.CodeFailure;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.cover.GraphTrial;
+import dev.lockstep.driver.internal.summary.DriveSummary;
+import dev.lockstep.driver.internal.summary.DriveWarnings;
+import dev.lockstep.driver.internal.walk.ScenarioTrial;
+import dev.lockstep.driver.internal.walk.WalkTrial;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Carries out one {@link DriveRequest}, and assesses what it has found. */
+final class DriveEngine {
+
+  private final DriveRequest request;
+  private final BoundedModel model;
+  private final CodeUnderTest code;
+
+  /** Starts the code, and checks the names of actions in the request. */
+  DriveEngine(DriveRequest request, BoundedModel model, CodeUnderTest code) throws DriverException {
+    try {
+      code.open(model.header(), model.constants(), model.texts());
+    } catch (CodeFailure e) {
+      throw new DriverException(
+          "the code cannot be started: " + e.getMessage(), String.join("\n  ", e.details()), e);
+    }
+    this.request = request;
+    this.model = model;
+    this.code = code;
+    ActionNameValidator.check("unsupported", code.unsupported().keySet(), this.model);
+  }
+
+  DriveResult run(Consumer<DriveProgress> progress) throws DriverException, SpecException {
+    TrialOptions options = request.options;
+    ActionNameValidator.check("what may be refused", options.freedom().mayRefuse().keySet(), model);
+    ActionNameValidator.check(
+        "what may be accepted", options.freedom().mayAccept().keySet(), model);
+    DriveSummary summary =
+        request.plan.isPresent()
+            ? new WalkTrial(model, code, options, request.plan.get()).run()
+            : new GraphTrial(model, code, options, progress).run();
+    List<Diagnostic> warnings =
+        request.plan.isPresent() ? DriveWarnings.ofWalks(summary) : DriveWarnings.ofCover(summary);
+    return new DriveResult(model, assess(summary, warnings), summary, request.plan);
+  }
+
+  ReplayResult replay(Scenario scenario, Rerun.Audience audience)
+      throws DriverException, SpecException {
+    DriveSummary summary = ScenarioTrial.run(model, code, scenario, request.options, audience);
+    return new ReplayResult(
+        model, assess(summary, DriveWarnings.ofWalks(summary)), scenario, summary.finding());
+  }
+
+  private Assessment assess(DriveSummary summary, List<Diagnostic> warnings) {
+    if (summary.finding().isPresent()) {
+      return Assessment.of(Outcome.VIOLATED, warnings);
+    }
+    Optional<Diagnostic> reason =
+        summary
+            .exhausted
+            .map(DriveCode.BUDGET::with)
+            .or(() -> warnings.stream().filter(DriveEngine::preventsVerdict).findFirst());
+    List<Diagnostic> others = new ArrayList<>(warnings);
+    reason.ifPresent(others::remove);
+    return new Assessment(reason.isPresent() ? Outcome.INCONCLUSIVE : Outcome.HOLDS, reason, others)
+        .strict(request.strict);
+  }
+
+  private static boolean preventsVerdict(Diagnostic warning) {
+    return warning.is(DriveCode.FALSE_BEYOND_BOUNDS) || warning.is(DriveCode.INCOMPLETE_REPLAY);
+  }
+}

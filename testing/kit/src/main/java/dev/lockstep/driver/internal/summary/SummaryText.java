@@ -1,0 +1,199 @@
+package dev.lockstep.driver.internal.summary;
+
+import static dev.lockstep.kit.internal.Texts.format;
+
+import dev.lockstep.diagram.StepNames;
+import dev.lockstep.driver.Finding;
+import dev.lockstep.driver.FindingText;
+import dev.lockstep.driver.TrialReport.Coverage;
+import dev.lockstep.driver.TrialReport.NotTaken;
+import dev.lockstep.kit.internal.Texts;
+import dev.lockstep.tlc.ActionCall;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Formats a {@link DriveSummary} as text. */
+public final class SummaryText {
+
+  private SummaryText() {}
+
+  /**
+   * Returns the lines that follow the warnings, without line terminators. They are the same in
+   * every run, because they do not include {@link #timing}.
+   *
+   * @param width the line width in columns
+   * @param names shortens the names of steps that do not fit
+   */
+  public static List<String> lines(DriveSummary summary, int width, StepNames names) {
+    List<String> lines = new ArrayList<>();
+
+    lines.add(
+        format(
+            summary.cut
+                ? "%,d of the first %,d states and %,d of the %,d steps between them taken, on %s"
+                : "%,d of %,d states and %,d of %,d steps of the spec taken, on %s",
+            summary.states,
+            summary.allStates,
+            summary.edges,
+            summary.allEdges,
+            Texts.count(summary.paths, "path")));
+    if (summary.finding().isPresent()) {
+      lines.addAll(findings(summary, width, names));
+      return lines;
+    }
+    summary.exhausted.ifPresent(budget -> lines.add("not finished: " + budget));
+    lines.addAll(actions(summary));
+    lines.addAll(forbidden(summary));
+    lines.addAll(leftOut(summary));
+    return lines;
+  }
+
+  private static List<String> findings(DriveSummary summary, int width, StepNames names) {
+    List<Finding> findings = summary.findings;
+    List<String> lines = new ArrayList<>();
+    if (findings.size() > 1) {
+      lines.add(
+          findings.size()
+              + " differences, the first one of each action: "
+              + findings.stream()
+                  .map(found -> found.action().map(ActionCall::name).orElse("the start"))
+                  .collect(Collectors.joining(", ")));
+      summary.exhausted.ifPresent(budget -> lines.add("there may be more: " + budget));
+    }
+    for (int i = 0; i < findings.size(); i++) {
+      lines.add("");
+      if (findings.size() > 1) {
+        lines.add((i + 1) + " of " + findings.size());
+      }
+      lines.addAll(FindingText.lines(findings.get(i), width, names));
+    }
+    return lines;
+  }
+
+  /** Returns a line with the running time and the speed of a trial. */
+  public static String timing(DriveSummary summary) {
+    return format(
+        "%.1f s, %,d steps of the code, %,d a second",
+        summary.elapsed.toMillis() / 1000.0, summary.steps, summary.stepsPerSecond());
+  }
+
+  private static List<String> actions(DriveSummary summary) {
+    List<String> lines = new ArrayList<>();
+    List<String> partly = new ArrayList<>();
+    for (Map.Entry<String, Coverage> action : summary.actions.entrySet()) {
+      Coverage coverage = action.getValue();
+      if (coverage.taken() < coverage.all()) {
+        partly.add(format("%s %,d of %,d", action.getKey(), coverage.taken(), coverage.all()));
+      }
+    }
+    List<String> never =
+        summary.actions.entrySet().stream()
+            .filter(action -> action.getValue().all() == 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    int all = summary.actions.size() - never.size();
+    if (partly.isEmpty()) {
+      lines.add(
+          summary.cut
+              ? all
+                  + " actions taken wherever the spec allows them within the budget; it has more"
+                  + " states, and may have more actions"
+              : "all " + all + " actions taken wherever the spec allows them");
+    } else {
+      lines.add("not taken everywhere: " + String.join(", ", partly));
+    }
+    if (!never.isEmpty() && !summary.cut) {
+      lines.add(
+          "never possible in this model, so that the code was not asked: "
+              + String.join(", ", never));
+    }
+    NotTaken notTaken = summary.notTaken;
+    if (notTaken.refused() > 0) {
+      lines.add(
+          format(
+              "%,d steps were refused, as they may be; %,d more can only be reached through them",
+              notTaken.refused(), notTaken.behind()));
+    }
+    if (notTaken.notChosen() > 0) {
+      lines.add(
+          format(
+              "%,d steps were never taken: the code always chose another outcome that the spec"
+                  + " allows, there or before, or what is observed does not tell them apart",
+              notTaken.notChosen()));
+    }
+    return lines;
+  }
+
+  private static List<String> forbidden(DriveSummary summary) {
+    List<String> lines = new ArrayList<>();
+    if (summary.forbiddenTried > 0) {
+      lines.add(
+          format(
+              "%,d steps that the spec forbids tried in %,d states: none taken",
+              summary.forbiddenTried, summary.forbiddenStates));
+    } else if (summary.forbiddenStates > 0) {
+      lines.add("the spec forbids no step in any state that was tried");
+    } else {
+      lines.add("steps that the spec forbids were not tried");
+    }
+    if (summary.withoutEffect > 0) {
+      lines.add(format("  %,d of them were accepted, but changed nothing", summary.withoutEffect));
+    }
+    if (summary.notApplicable > 0) {
+      lines.add(
+          format(
+              "  %,d of them were not applicable, so the code was not asked",
+              summary.notApplicable));
+      if (summary.notApplicable > summary.forbiddenTried / 2) {
+        lines.add("  Most of these tries say nothing about the code, only about the adapter.");
+      }
+    }
+    if (summary.beyondTried > 0) {
+      lines.add(
+          format(
+              summary.cut
+                  ? "%,d steps tried that lead out of the states explored within the budget"
+                  : "%,d steps tried that lead out of the bounds of the model",
+              summary.beyondTried));
+    }
+    if (summary.otherWays.ways() > 0) {
+      lines.add(
+          format(
+              "%,d more steps on %,d other paths to the same states (seed %d): no difference",
+              summary.otherWays.steps(), summary.otherWays.ways(), summary.otherWays.seed()));
+    }
+    if (summary.enabledAsked > 0) {
+      lines.add(
+          format(
+              "what the code would accept is what the spec allows, in %,d states",
+              summary.enabledAsked));
+    }
+    return lines;
+  }
+
+  private static List<String> leftOut(DriveSummary summary) {
+    List<String> lines = new ArrayList<>();
+    summary.unsupported.forEach(
+        (action, reason) -> lines.add("not supported: " + action + ": " + reason));
+    if (summary.notSupported > 0) {
+      lines.add(format("  %,d steps of the model are left out as a result", summary.notSupported));
+    }
+    summary
+        .freedom
+        .mayRefuse()
+        .forEach(
+            (action, reason) ->
+                lines.add(
+                    format(
+                        "left open: %s may be refused, and was %,d times: %s",
+                        action, summary.refusals.getOrDefault(action, 0L), reason)));
+    summary
+        .freedom
+        .mayAccept()
+        .forEach(
+            (action, reason) -> lines.add("left open: " + action + " may be accepted: " + reason));
+    return lines;
+  }
+}

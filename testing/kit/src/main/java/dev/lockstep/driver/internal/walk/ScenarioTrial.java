@@ -1,0 +1,122 @@
+package dev.lockstep.driver.internal.walk;
+
+import dev.lockstep.diagram.Changes;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Rerun.Audience;
+import dev.lockstep.driver.Rerun.Shown;
+import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.judge.FindingException;
+import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialWalk;
+import dev.lockstep.driver.internal.summary.DriveSummary;
+import dev.lockstep.kit.internal.LoggedCalls;
+import dev.lockstep.kit.internal.Texts;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.paths.Explorer;
+import dev.lockstep.paths.StateGraph;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.Scenario;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.value.TlaValue;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Replays the steps of a {@link Scenario} against the code, one at a time. */
+public final class ScenarioTrial {
+
+  private ScenarioTrial() {}
+
+  /** Replays a scenario, and shows each step to {@code audience}. */
+  public static DriveSummary run(
+      BoundedModel model,
+      CodeUnderTest code,
+      Scenario scenario,
+      TrialOptions options,
+      Audience audience)
+      throws DriverException, SpecException {
+
+    StateGraph graph = Explorer.explore(model.spec(), options.exploration(), progress -> {});
+    Set<ActionCall> universe = new LinkedHashSet<>(graph.calls());
+    universe.removeIf(call -> code.unsupported().containsKey(call.name()));
+    TrialContext context = TrialContext.of(model, code, graph, universe, options.freedom());
+    TrialWalk walk = new TrialWalk(context, code);
+    DriveSummary summary = new DriveSummary();
+    int replayed = 0;
+    try {
+      walk.start(start(scenario, context));
+      for (int i = 0; i < scenario.events().size() && !walk.isLeftOpen(); i++) {
+        ActionCall call = call(scenario, i, context);
+        boolean allowed = context.allowed(walk.belief()).contains(call);
+        Map<String, TlaValue> before = context.values(walk.belief().first());
+        TrialWalk.StepOutcome outcome = walk.take(call);
+        replayed++;
+        summary.edges += outcome == TrialWalk.StepOutcome.TAKEN ? 1 : 0;
+        audience.show(
+            new Shown(
+                i + 1,
+                scenario.events().size(),
+                call,
+                allowed,
+                outcome.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                Changes.between(before, context.values(walk.belief().first()))));
+      }
+      if (!walk.isLeftOpen()) {
+        walk.askEnabled();
+      }
+
+      if (replayed < scenario.events().size()) {
+        summary.warnings.add(
+            DriveCode.INCOMPLETE_REPLAY.with(
+                ("%s of the scenario could not be replayed, because step %d leaves the bounds of"
+                        + " the model or uses a declared freedom")
+                    .formatted(
+                        Texts.count((long) scenario.events().size() - replayed, "later step"),
+                        replayed)));
+      }
+    } catch (FindingException e) {
+      summary.findings = List.of(e.finding());
+    }
+    code.finish();
+    context.addTo(summary);
+    return summary;
+  }
+
+  private static ActionCall call(Scenario scenario, int index, TrialContext context)
+      throws DriverException {
+    TraceEvent event = scenario.events().get(index);
+    LoggedCall wanted = Scenario.call(event);
+    return context.universe().stream()
+        .filter(call -> LoggedCalls.matches(wanted, call))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new DriverException(
+                    scenario.name()
+                        + ":"
+                        + event.line()
+                        + ": the model has no step "
+                        + wanted
+                        + " that the code supports",
+                    "A scenario belongs to a model: give the one that it was written for."));
+  }
+
+  private static int start(Scenario scenario, TrialContext context)
+      throws DriverException, SpecException {
+    context.checkPlaces(scenario.header().state().keySet());
+    for (int state = 0; state < context.space().initialStates(); state++) {
+      if (context.fits(scenario.header().state(), state)) {
+        return state;
+      }
+    }
+    throw new DriverException(
+        scenario.name() + ": the state in its header is not an initial state of the model",
+        "A scenario belongs to a model: give the one that it was written for.");
+  }
+}

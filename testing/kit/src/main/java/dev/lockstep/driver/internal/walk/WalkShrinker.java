@@ -1,0 +1,171 @@
+package dev.lockstep.driver.internal.walk;
+
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Finding;
+import dev.lockstep.driver.internal.judge.FindingException;
+import dev.lockstep.driver.internal.judge.Findings;
+import dev.lockstep.driver.internal.judge.LazySpace;
+import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialWalk;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.value.TlaValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Removes steps from a walk as long as the same action shows the same kind of difference.
+ *
+ * <p>The arguments of later steps often depend on the removed ones, as the version in a message
+ * does. A step that the spec no longer allows is therefore replaced by one that differs only in its
+ * numbers, or else is left out.
+ */
+final class WalkShrinker {
+  private static final Duration MAX_TIME = Duration.ofSeconds(10);
+  private static final int MAX_SLIDING_BLOCK = 4;
+
+  private final TrialContext context;
+  private final Supplier<TrialWalk> walks;
+  private final int start;
+  private final long startNanos = System.nanoTime();
+  private Finding best;
+  private List<Attempt> attempts = List.of();
+
+  /** A step of the walk, with whether the spec allowed it and whether it changed the state. */
+  private record Attempt(ActionCall call, boolean wasAllowed, boolean hadEffect) {}
+
+  WalkShrinker(TrialContext context, Supplier<TrialWalk> walks, int start, Finding found) {
+    this.context = context;
+    this.walks = walks;
+    this.start = start;
+    this.best = found;
+  }
+
+  Finding shrink() throws DriverException {
+    if (best.kind() == Finding.Kind.TIMED_OUT || best.action().isEmpty()) {
+      return best;
+    }
+    if (!reproduces(
+        Stream.concat(
+                best.run().stream().flatMap(step -> step.action().stream()), best.action().stream())
+            .map(call -> new Attempt(call, false, true))
+            .toList())) {
+      return Findings.notRepeated(best);
+    }
+    int before;
+    do {
+      before = attempts.size();
+      removeAll(attempt -> !attempt.hadEffect());
+      for (String name :
+          attempts.stream().map(attempt -> attempt.call().name()).distinct().toList()) {
+        removeAll(attempt -> attempt.call().name().equals(name));
+      }
+      for (List<Object> shape :
+          attempts.stream().map(attempt -> shape(attempt.call())).distinct().toList()) {
+        removeAll(attempt -> shape(attempt.call()).equals(shape));
+        removeRepetitions(shape);
+      }
+      for (int size = Math.max(MAX_SLIDING_BLOCK, attempts.size() / 2);
+          size > 0;
+          size = size > MAX_SLIDING_BLOCK ? Math.max(MAX_SLIDING_BLOCK, size / 2) : size - 1) {
+        removeBlocks(size);
+      }
+    } while (attempts.size() < before && hasTime());
+    return best;
+  }
+
+  private void removeAll(Predicate<Attempt> unwanted) throws DriverException {
+    List<Attempt> fewer = new ArrayList<>(attempts);
+    if (hasTime() && fewer.subList(0, fewer.size() - 1).removeIf(unwanted)) {
+      reproduces(fewer);
+    }
+  }
+
+  /** Keeps only the last of consecutive steps with this shape. */
+  private void removeRepetitions(List<Object> shape) throws DriverException {
+    List<Attempt> fewer = new ArrayList<>();
+    boolean previousHasShape = false;
+    for (Attempt attempt : attempts) {
+      boolean hasShape = shape(attempt.call()).equals(shape);
+      if (hasShape && previousHasShape) {
+        fewer.removeLast();
+      }
+      fewer.add(attempt);
+      previousHasShape = hasShape;
+    }
+    if (fewer.size() < attempts.size() && hasTime()) {
+      reproduces(fewer);
+    }
+  }
+
+  private void removeBlocks(int size) throws DriverException {
+    List<Attempt> previous = List.of();
+    int from = 0;
+    while (from + size < attempts.size() && hasTime()) {
+      List<Attempt> fewer = new ArrayList<>(attempts);
+      fewer.subList(from, from + size).clear();
+      if (fewer.equals(previous) || !reproduces(fewer)) {
+        from += size > MAX_SLIDING_BLOCK ? size : 1;
+      }
+      previous = fewer;
+    }
+  }
+
+  /** Takes the steps, and keeps them if they show the difference. */
+  private boolean reproduces(List<Attempt> candidate) throws DriverException {
+    TrialWalk walk = walks.get();
+    List<Attempt> taken = new ArrayList<>();
+    try {
+      walk.start(start);
+      for (Attempt attempt : candidate) {
+        if (walk.isLeftOpen() || walk.belief().size() > LazySpace.MAX_CANDIDATES) {
+          return false;
+        }
+        Set<ActionCall> allowed = walk.possibleCalls();
+        Optional<ActionCall> call =
+            !attempt.wasAllowed() || context.isAmong(attempt.call(), allowed)
+                ? Optional.of(attempt.call())
+                : allowed.stream()
+                    .filter(other -> shape(other).equals(shape(attempt.call())))
+                    .findFirst();
+        if (call.isPresent()) {
+          Set<Integer> before = walk.belief();
+          boolean isAllowed = context.isAmong(call.get(), allowed);
+          taken.add(new Attempt(call.get(), isAllowed, true));
+          walk.take(call.get());
+          taken.set(
+              taken.size() - 1, new Attempt(call.get(), isAllowed, !before.equals(walk.belief())));
+        }
+      }
+      return false;
+    } catch (FindingException e) {
+      Finding found = e.finding();
+      boolean isSame =
+          found.kind() == best.kind()
+              && found.action().map(ActionCall::name).equals(best.action().map(ActionCall::name));
+      if (isSame) {
+        best = found;
+        attempts = taken;
+      }
+      return isSame;
+    } catch (SpecException e) {
+      // The spec cannot be evaluated along these steps, which must not hide the known difference.
+      return false;
+    }
+  }
+
+  /** Returns the name of a call and the strings and model values in its arguments. */
+  private static List<Object> shape(ActionCall call) {
+    return List.of(call.name(), List.copyOf(TlaValue.sequence(call.arguments()).atoms()));
+  }
+
+  private boolean hasTime() {
+    return System.nanoTime() - startNanos < MAX_TIME.toNanos();
+  }
+}

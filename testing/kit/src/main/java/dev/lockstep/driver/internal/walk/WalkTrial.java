@@ -1,0 +1,340 @@
+package dev.lockstep.driver.internal.walk;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.Finding;
+import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.TrialReport;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.StepScript;
+import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.JavaImplementation;
+import dev.lockstep.driver.internal.judge.FindingException;
+import dev.lockstep.driver.internal.judge.LazySpace;
+import dev.lockstep.driver.internal.judge.ReadCheck;
+import dev.lockstep.driver.internal.judge.RequirementCheck;
+import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialWalk;
+import dev.lockstep.driver.internal.summary.DriveSummary;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.SpecException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/**
+ * Tests an implementation along random or given walks, without a state graph. {@link TrialWalk}
+ * judges each step, as in a drive. The summary counts the steps that were taken, and has no totals
+ * of the model.
+ */
+public final class WalkTrial {
+  private static final long DEFAULT_STEPS = 50_000;
+
+  /** A forbidden step is sought before one in this many steps. */
+  private static final int FORBIDDEN_STEP_RATE = 4;
+
+  private static final int MAX_KNOWN_CALLS = 256;
+
+  private final CodeUnderTest code;
+  private final TrialOptions options;
+  private final WalkPlan plan;
+  private final LazySpace space;
+  private final TrialContext context;
+  private final SplittableRandom random;
+  private final long startNanos = System.nanoTime();
+  private final SortedMap<String, Long> taken = new TreeMap<>();
+  private final Set<String> changingActions = new HashSet<>();
+  private final Set<Diagnostic> warnings = new LinkedHashSet<>();
+
+  /** A sample of recent calls, which are tried again where the spec forbids them. */
+  private final List<ActionCall> knownCalls = new ArrayList<>();
+
+  /** The actions for whose results the spec has no values beyond the bounds of the model. */
+  private final Set<String> boundedResults = new HashSet<>();
+
+  private Optional<String> exhausted = Optional.empty();
+  private TrialWalk walk;
+  private long walks;
+  private long steps;
+  private long forbidden;
+  private long notApplicable;
+  private long beyondBounds;
+
+  public WalkTrial(BoundedModel model, CodeUnderTest code, TrialOptions options, WalkPlan plan)
+      throws SpecException {
+    this.code = code;
+    this.options = options;
+    this.plan = plan;
+    RequirementCheck check = new RequirementCheck(model);
+    this.space =
+        new LazySpace(
+            model,
+            code.unsupported().keySet(),
+            check,
+            plan instanceof WalkPlan.Sample sample && sample.withinBounds());
+    this.context =
+        new TrialContext(model, code, space, check, new ReadCheck(), Set.of(), options.freedom());
+    this.random = new SplittableRandom(options.seed());
+    this.walk = new TrialWalk(context, code);
+  }
+
+  /** Drives the code. */
+  public DriveSummary run() throws DriverException, SpecException {
+    if (space.initialStates() == 0) {
+      throw new DriverException(
+          "the model has no initial state", "Check Init and the constraints.");
+    }
+    Optional<Finding> finding = Optional.empty();
+    try {
+      switch (plan) {
+        case WalkPlan.Sample sample -> walkRandomly(sample);
+        case WalkPlan.Script script ->
+            replay(StepScript.parse(script.lines(), context.model().spec().modelValues()));
+      }
+    } catch (FindingException e) {
+      finding =
+          Optional.of(
+              plan instanceof WalkPlan.Script
+                  ? e.finding()
+                  : new WalkShrinker(context, this::newWalk, walk.firstState(), e.finding())
+                      .shrink());
+    }
+    code.finish();
+    space
+        .violatedBeyondBounds()
+        .map(
+            condition ->
+                condition
+                    + " is false in a state beyond the bounds of the model that fits the code;"
+                    + " raise the bounds to see the run, or walk withinBounds()")
+        .map(DriveCode.FALSE_BEYOND_BOUNDS::with)
+        .ifPresent(warnings::add);
+    return summarize(finding);
+  }
+
+  private TrialWalk newWalk() {
+    if (space.trim()) {
+      context.forgetStates();
+    }
+    return new TrialWalk(context, code);
+  }
+
+  private void replay(StepScript script) throws FindingException, DriverException, SpecException {
+    if (script.start() < 0 || script.start() >= space.initialStates()) {
+      throw new DriverException(
+          "the model has no initial state #" + (script.start() + 1),
+          "Replay the steps with the model that they were found in.");
+    }
+    for (ActionCall call : script.calls()) {
+      if (!space.actions().contains(call.name())
+          || context.model().spec().actions().getOrDefault(call.name(), List.of()).size()
+              != call.arguments().size()) {
+        throw new DriverException(
+            "the model has no step " + call + " that the code supports",
+            "The actions are: " + String.join(", ", space.actions()) + ".");
+      }
+    }
+    walks++;
+    walk.start(script.start());
+    for (ActionCall call : script.calls()) {
+      if (walk.isLeftOpen()) {
+        warnings.add(
+            DriveCode.INCOMPLETE_REPLAY.with(
+                "the replay ended at step "
+                    + steps
+                    + ", which leaves the model or uses a declared freedom"));
+        return;
+      }
+      take(call);
+    }
+    if (!walk.isLeftOpen()) {
+      walk.askEnabled();
+    }
+  }
+
+  private void walkRandomly(WalkPlan.Sample sample)
+      throws FindingException, DriverException, SpecException {
+    // Count the walks too, so that a spec without steps cannot cause an endless loop.
+    while (walks < sample.steps().orElse(DEFAULT_STEPS) && mayContinue(sample)) {
+      walk = newWalk();
+      StepChooser chooser =
+          new StepChooser(random, walks++, context.model().spec().variables(), sample.maxLength());
+      walk.start(random.nextInt(space.initialStates()));
+      try {
+        follow(chooser, sample);
+      } catch (SpecException e) {
+        if (isInside()) {
+          throw e;
+        }
+        warnOfShortWalk(
+            "the spec cannot be evaluated beyond the bounds of the model: "
+                + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+      }
+    }
+    if (steps == 0 && exhausted.isEmpty()) {
+      exhausted = Optional.of("no step was tried");
+    }
+    taken.keySet().stream()
+        .filter(action -> !changingActions.contains(action))
+        .forEach(context.reads()::recordRead);
+    context.recordUntestedReads(options.probe());
+    List<String> untaken =
+        space.actions().stream().filter(action -> !taken.containsKey(action)).toList();
+    if (!untaken.isEmpty()) {
+      warnings.add(
+          DriveCode.UNTAKEN_ACTION.with(
+              "no walk took a step of "
+                  + String.join(", ", untaken)
+                  + ", so that code was not tested"));
+    }
+    new TreeMap<>(code.unsupported())
+        .forEach(
+            (action, reason) ->
+                warnings.add(
+                    DriveCode.UNSUPPORTED_ACTION.with(
+                        "the adapter does not support " + action + ": " + reason)));
+  }
+
+  private void follow(StepChooser chooser, WalkPlan.Sample sample)
+      throws FindingException, DriverException, SpecException {
+    while (!walk.isLeftOpen() && mayContinue(sample)) {
+      if (walk.belief().size() > LazySpace.MAX_CANDIDATES) {
+        warnOfShortWalk(
+            "over "
+                + LazySpace.MAX_CANDIDATES
+                + " states fitted the observed values; show more variables");
+        return;
+      }
+      if (options.probe() && !knownCalls.isEmpty() && random.nextInt(FORBIDDEN_STEP_RATE) == 0) {
+        // Repeat the latest step often, because a missing guard against duplicates is common.
+        ActionCall call =
+            random.nextBoolean()
+                ? knownCalls.getLast()
+                : knownCalls.get(random.nextInt(knownCalls.size()));
+        if (!context.rules(call).onlyIfAllowed()
+            && (isInside() || !boundedResults.contains(call.name()))
+            && context.forbids(call, walk.possibleCalls())) {
+          if (!probe(call)) {
+            return;
+          }
+          continue;
+        }
+      }
+      Optional<ActionCall> next =
+          chooser.next(space, List.copyOf(walk.belief()).get(random.nextInt(walk.belief().size())));
+      if (next.isEmpty()) {
+        return;
+      }
+      if (!knownCalls.remove(next.get()) && knownCalls.size() == MAX_KNOWN_CALLS) {
+        knownCalls.remove(random.nextInt(MAX_KNOWN_CALLS));
+      }
+      knownCalls.add(next.get());
+      take(next.get());
+    }
+  }
+
+  /** Tries a forbidden step, and returns whether the walk can continue. */
+  private boolean probe(ActionCall call) throws FindingException, DriverException, SpecException {
+    try {
+      take(call);
+      return true;
+    } catch (FindingException e) {
+      Finding found = e.finding();
+      if (isInside()
+          || context.rules(call).outputs().isEmpty()
+          || found.kind() != Finding.Kind.FORBIDDEN
+          || found.falseConjunct().isPresent()) {
+        throw e;
+      }
+      // No guard is false. Next draws the result from a set that suffices only within the bounds.
+      boundedResults.add(call.name());
+      warnings.add(
+          DriveCode.BOUNDED_RESULT.with(
+              call.name()
+                  + " was not fully tested beyond the bounds of the model, where Next has no step "
+                  + found.action().orElseThrow()
+                  + "; enlarge the set of its results"));
+      return false;
+    }
+  }
+
+  private boolean isInside() {
+    return walk.belief().stream().allMatch(space::isInside);
+  }
+
+  private void take(ActionCall call) throws FindingException, DriverException, SpecException {
+    Set<Integer> before = walk.belief();
+    steps++;
+    TrialWalk.StepOutcome outcome = walk.take(call);
+    if (outcome == TrialWalk.StepOutcome.TAKEN) {
+      taken.merge(call.name(), 1L, Long::sum);
+      beyondBounds += space.isInside(walk.belief().first()) ? 0 : 1;
+      if (!before.equals(walk.belief())) {
+        changingActions.add(call.name());
+      }
+    } else if (!walk.isLeftOpen() && !context.isAmong(call, walk.possibleCalls())) {
+      forbidden++;
+      notApplicable += outcome == TrialWalk.StepOutcome.NOT_APPLICABLE ? 1 : 0;
+    }
+  }
+
+  private void warnOfShortWalk(String reason) {
+    if (warnings.stream().noneMatch(warning -> warning.is(DriveCode.SHORTENED_WALK))) {
+      warnings.add(DriveCode.SHORTENED_WALK.with("some walks ended early, because " + reason));
+    }
+  }
+
+  private boolean mayContinue(WalkPlan.Sample sample) {
+    if (steps >= sample.steps().orElse(DEFAULT_STEPS)) {
+      return false;
+    }
+    if (elapsed().compareTo(options.maxTime()) >= 0) {
+      exhausted =
+          Optional.of(
+              "the limit of "
+                  + JavaImplementation.seconds(options.maxTime())
+                  + " was reached; raise withTimeLimit, or set fewer steps");
+      return false;
+    }
+    return true;
+  }
+
+  private Duration elapsed() {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
+  }
+
+  private long stepsTaken() {
+    return taken.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private DriveSummary summarize(Optional<Finding> finding) {
+    DriveSummary summary = new DriveSummary();
+    taken.forEach(
+        (action, count) -> summary.actions.put(action, new TrialReport.Coverage(count, count)));
+    summary.edges = stepsTaken();
+    summary.paths = walks;
+    summary.steps = steps;
+    summary.forbiddenTried = forbidden;
+    summary.notApplicable = notApplicable;
+    summary.beyondTried = beyondBounds;
+    summary.unsupported = new TreeMap<>(code.unsupported());
+    summary.findings = finding.stream().toList();
+    summary.cut = true;
+    summary.exhausted = exhausted;
+    summary.elapsed = elapsed();
+    summary.driving = summary.elapsed;
+    summary.otherWays = new TrialReport.OtherWaysTaken(walks, steps, options.seed());
+    context.addTo(summary);
+    summary.warnings.addAll(warnings);
+    return summary;
+  }
+}
