@@ -13,6 +13,7 @@ import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.validation.Explanation;
 import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.internal.run.ReleasedResults;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -175,7 +176,11 @@ public final class LogValidator {
     return run -> {
       RunReport report =
           new RunReport(
-              run.number(), run.header(), run.validation(), run.headerWarnings(), run.order());
+              run.number(),
+              run.header(),
+              ReleasedResults.validation(run),
+              ReleasedResults.headerWarnings(run),
+              run.order());
       boolean goesOn = listener.goesOn(report);
       reports.add(report.withoutPaths());
       return goesOn;

@@ -5,6 +5,7 @@ import dev.lockstep.search.Line;
 import dev.lockstep.search.Node;
 import dev.lockstep.search.Schedule;
 import dev.lockstep.search.SearchOptions;
+import dev.lockstep.search.WayListener;
 import dev.lockstep.tlc.Part;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -14,6 +15,9 @@ import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.Validator;
+import dev.lockstep.validation.internal.run.ReleasedResults;
+import dev.lockstep.validation.internal.run.ValidatedRun;
+import dev.lockstep.validation.internal.run.ValidationEngine;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -92,22 +96,55 @@ public final class Coverage {
       TraceHeader header,
       Function<List<TraceSource>, Schedule> order)
       throws TraceException, SpecException {
-    RunCoverage run = new RunCoverage(spec);
-    Validation validation =
-        new Validator(spec, options.withWays(run)).validate(sources, header, order);
-    if (validation.verdict() == Verdict.HOLDS) {
-      Node end =
-          validation.nodes().stream()
-              .filter(node -> node.broken().isEmpty())
-              .findFirst()
-              .orElseThrow();
+    Recorder recorder = recorder(log, spec);
+    ValidatedRun found =
+        new ValidationEngine(spec, options.withWays(recorder.listener()))
+            .validate(sources, header, order);
+    recorder.end(found.verdict(), found.search().nodes());
+    return ReleasedResults.validation(found);
+  }
+
+  /**
+   * Begins to record a run of a log that the caller validates.
+   *
+   * @hidden only public for the other packages of Lockstep
+   */
+  public Recorder recorder(String log, Spec spec) throws SpecException {
+    return new Recorder(log, spec);
+  }
+
+  /**
+   * Records the coverage of one run. This class is not thread-safe.
+   *
+   * @hidden only public for the other packages of Lockstep
+   */
+  public final class Recorder {
+    private final String log;
+    private final Spec spec;
+    private final RunCoverage run;
+
+    private Recorder(String log, Spec spec) throws SpecException {
+      this.log = log;
+      this.spec = spec;
+      this.run = new RunCoverage(spec);
+    }
+
+    /** Returns the listener that the search must report its steps to. */
+    public WayListener listener() {
+      return run;
+    }
+
+    /** Adds the coverage of the run if it holds, given a sample of its final nodes. */
+    public void end(Verdict verdict, List<Node> nodes) throws SpecException {
+      if (verdict != Verdict.HOLDS) {
+        register(log, spec);
+        return;
+      }
+      Node end = nodes.stream().filter(node -> node.broken().isEmpty()).findFirst().orElseThrow();
       run.follow(end.start(), end.path());
       run.throwIfFailed();
       add(log, spec, run);
-    } else {
-      register(log, spec);
     }
-    return validation;
   }
 
   private synchronized int register(String log, Spec spec) {

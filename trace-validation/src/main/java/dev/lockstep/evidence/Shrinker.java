@@ -13,7 +13,9 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.Validation;
-import dev.lockstep.validation.Validator;
+import dev.lockstep.validation.internal.run.ReleasedResults;
+import dev.lockstep.validation.internal.run.ValidatedRun;
+import dev.lockstep.validation.internal.run.ValidationEngine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,9 +101,10 @@ public final class Shrinker {
   public Optional<Shrunk> shrink(String file, TraceHeader header, List<TraceEvent> events)
       throws TraceException, SpecException {
     Slicer slicer = new Slicer(options);
-    Validation whole =
-        new Validator(spec, slicer.options()).validate(new EventListSource(file, events), header);
-    Optional<Slice> slice = slicer.slice(spec, whole);
+    ValidatedRun whole =
+        new ValidationEngine(spec, slicer.options())
+            .validate(new EventListSource(file, events), header);
+    Optional<Slice> slice = slicer.slice(spec, ReleasedResults.validation(whole));
     if (slice.isEmpty()) {
       return Optional.empty();
     }
@@ -115,7 +118,7 @@ public final class Shrinker {
     private final String file;
     private final List<TraceEvent> whole;
     private final Validation.Stop wholeStop;
-    private final Validator validator;
+    private final ValidationEngine validator;
     private final int target;
     private CandidatePrefilter prefilter;
     private final long deadlineNanos = System.nanoTime() + budget.time().toNanos();
@@ -125,7 +128,7 @@ public final class Shrinker {
     private long tried;
     private boolean exhausted;
 
-    Run(String file, TraceHeader header, List<TraceEvent> events, Validation validation)
+    Run(String file, TraceHeader header, List<TraceEvent> events, ValidatedRun validation)
         throws SpecException {
       this.file = file;
       this.header = header;
@@ -133,12 +136,12 @@ public final class Shrinker {
       this.wholeStop = validation.stopped().orElseThrow();
       this.stop = wholeStop;
       this.validator =
-          new Validator(
+          new ValidationEngine(
               spec,
               options.withBudget(
                   Math.min(
                       options.maxStates(),
-                      Math.max(CANDIDATE_STATE_BUDGET, 2 * validation.peakStates())),
+                      Math.max(CANDIDATE_STATE_BUDGET, 2 * validation.search().peakStates())),
                   options.maxTime().compareTo(budget.time()) < 0
                       ? options.maxTime()
                       : budget.time()));
@@ -181,7 +184,7 @@ public final class Shrinker {
       tried++;
       List<TraceEvent> events = items.stream().map(NumberedEvent::event).toList();
       boolean targetIsLast = !items.isEmpty() && items.getLast().number() == target;
-      Validation validation;
+      ValidatedRun validation;
       try {
         if (targetIsLast
             && candidateHeader.equals(header)

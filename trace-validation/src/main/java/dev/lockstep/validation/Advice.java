@@ -31,7 +31,7 @@ public final class Advice {
       case Reason.UnknownArgument ignored ->
           "log the values of the spec's constants, or translate them with --mapping, or add the"
               + " value to the constant in the configuration.";
-      case Reason.NotEnabled step when EventLineIndex.wording(step).isPresent() ->
+      case Reason.NotEnabled step when step.wording().isPresent() ->
           "look at what the implementation did at these lines, and whether the log has all events"
               + " of all nodes from the start, in their order.";
       case Reason.NotEnabled step when step.conjuncts().isEmpty() ->

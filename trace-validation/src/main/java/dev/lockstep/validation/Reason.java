@@ -5,6 +5,7 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
 import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.validation.internal.BreakingStep;
 import java.util.List;
 import java.util.Optional;
 
@@ -88,9 +89,12 @@ public sealed interface Reason {
 
     @Override
     public String sentence() {
-      return EventLineIndex.wording(this)
-          .map(GuardReason::sentence)
-          .orElseGet(() -> call + " is not enabled");
+      return wording().map(GuardReason::sentence).orElseGet(() -> call + " is not enabled");
+    }
+
+    /** Returns the message that the spec defines for the first false guard, if any. */
+    Optional<GuardReason> wording() {
+      return conjuncts.stream().findFirst().flatMap(guard -> GuardReason.of(guard.conjunct()));
     }
   }
 
@@ -159,15 +163,6 @@ public sealed interface Reason {
    */
   record InvariantBroken(String call, String invariant) implements Reason {
 
-    private static final String INITIAL_STATE = "the initial state";
-    private static final String STEP = "the step ";
-
-    /** Returns the reason for a step, or for the initial state if there is no step. */
-    static InvariantBroken of(Optional<String> step, String name, boolean isProperty) {
-      return new InvariantBroken(
-          step.map(call -> isProperty ? STEP + call : call).orElse(INITIAL_STATE), name);
-    }
-
     @Override
     public String kind() {
       return "invariant-broken";
@@ -176,11 +171,11 @@ public sealed interface Reason {
     @Override
     public String sentence() {
       String violation =
-          call.equals(INITIAL_STATE)
+          call.equals(BreakingStep.INITIAL_STATE)
               ? call + " breaks " + invariant
               : "after "
                   + call
-                  + (call.startsWith(STEP) ? " the property " : " the invariant ")
+                  + (call.startsWith(BreakingStep.STEP) ? " the property " : " the invariant ")
                   + invariant
                   + " is broken";
       return violation + ", in every behaviour that agrees with the whole log";

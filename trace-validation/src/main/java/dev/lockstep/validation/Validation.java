@@ -149,11 +149,6 @@ public record Validation(
     public Prefix {
       byLog = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(byLog));
     }
-
-    /** Returns the prefix of a single log. */
-    static Prefix of(long states) {
-      return new Prefix(new LinkedHashMap<>(), states, 0);
-    }
   }
 
   /** Returns this result as {@code lockstep validate} prints it. */

@@ -1,42 +1,16 @@
 package dev.lockstep.validation;
 
-import dev.lockstep.common.internal.result.Assessment;
-import dev.lockstep.common.internal.result.Diagnostic;
-import dev.lockstep.formats.internal.LogErrors;
-import dev.lockstep.formats.internal.ReaderStates;
-import dev.lockstep.mapping.internal.translation.EnumSpelling;
-import dev.lockstep.observation.Observations;
-import dev.lockstep.search.Line;
-import dev.lockstep.search.Node;
-import dev.lockstep.search.Outcome;
 import dev.lockstep.search.Schedule;
-import dev.lockstep.search.Search;
 import dev.lockstep.search.SearchOptions;
-import dev.lockstep.search.internal.EventEvaluationException;
-import dev.lockstep.search.internal.calls.CallOrder;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.Activity;
-import dev.lockstep.tlc.internal.output.Verdicts;
-import dev.lockstep.tlc.internal.sessions.Requirements;
-import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
-import dev.lockstep.validation.internal.AssessedOrder;
-import dev.lockstep.validation.internal.UncheckedFormulas;
-import dev.lockstep.validation.internal.ValidationReason;
-import dev.lockstep.validation.internal.ValidationWarning;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
+import dev.lockstep.validation.internal.run.ReleasedResults;
+import dev.lockstep.validation.internal.run.ValidationEngine;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Decides whether the runs of a log are behaviours of a spec. If a run is not, the validator
@@ -50,14 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class Validator {
 
-  private static final int MAX_SAMPLED_NODES = 3;
-
-  private final Spec spec;
-  private final List<SpecState> initialStates;
-  private final Observations observations;
-  private final Search search;
-  private final SearchOptions options;
-  private final Requirements requirements;
+  private final ValidationEngine engine;
 
   /**
    * Creates a validator.
@@ -65,12 +32,7 @@ public final class Validator {
    * @throws SpecException if the spec's initial states cannot be computed
    */
   public Validator(Spec spec, SearchOptions options) throws SpecException {
-    this.spec = spec;
-    this.initialStates = spec.initialStates();
-    this.observations = Observations.of(spec, initialStates);
-    this.search = new Search(spec, observations, options);
-    this.options = options;
-    this.requirements = Requirements.of(spec);
+    engine = new ValidationEngine(spec, options);
   }
 
   /**
@@ -82,7 +44,7 @@ public final class Validator {
    */
   public Validation validate(TraceSource source, TraceHeader header)
       throws TraceException, SpecException {
-    return validate(List.of(source), header, logs -> new Line(logs.getFirst()));
+    return ReleasedResults.validation(engine.validate(source, header));
   }
 
   /**
@@ -98,24 +60,7 @@ public final class Validator {
       TraceHeader header,
       Function<List<TraceSource>, Schedule> order)
       throws TraceException, SpecException {
-    EventLineIndex lines = new EventLineIndex(spec);
-    List<CheckedSource> checked =
-        sources.stream().map(source -> new CheckedSource(source, spec, lines)).toList();
-    checked.getFirst().check(header);
-    TraceHeader spelled = header;
-    for (TraceSource source : sources) {
-      spelled = new EnumSpelling(source, spec).apply(spelled);
-    }
-    Assessed found;
-    try (CallOrder calls = CheckedSource.attachCallOrder(checked)) {
-      Schedule schedule =
-          hasTimes(sources) ? new Line(checked.getFirst()) : order.apply(List.copyOf(checked));
-      found = new Run(checked, spelled, schedule, lines, calls).validate();
-    }
-    if (order instanceof AssessedOrder caller) {
-      caller.receiver().accept(found.assessment());
-    }
-    return found.validation();
+    return ReleasedResults.validation(engine.validate(sources, header, order));
   }
 
   /**
@@ -127,376 +72,6 @@ public final class Validator {
    */
   public List<Explanation> explain(TraceSource source, TraceHeader header, long number)
       throws TraceException, SpecException {
-    EventLineIndex lines = new EventLineIndex(spec);
-    CheckedSource checked = new CheckedSource(source, spec, lines);
-    checked.check(header);
-    CallOrder calls = CheckedSource.attachCallOrder(List.of(checked));
-    try (calls) {
-      return new EventExplainer(spec, observations, options, lines)
-          .explain(
-              number,
-              new Line(checked),
-              starts(source, new EnumSpelling(source, spec).apply(header)));
-    }
-  }
-
-  /** Returns whether the times of calls order all events, in which case the logs count as one. */
-  private static boolean hasTimes(List<? extends TraceSource> sources) {
-    return sources.stream().allMatch(source -> ReaderStates.of(source).hasTimes);
-  }
-
-  private List<SpecState> starts(TraceSource source, TraceHeader header) throws TraceException {
-    List<SpecState> starts = observations.starts(header, initialStates);
-    if (starts.isEmpty()
-        && !initialStates.isEmpty()
-        && observations.started(header, initialStates).isEmpty()) {
-      throw LogErrors.at(
-          source.name(),
-          header.line(),
-          observations.whyNoStart(header, initialStates.getFirst()).orElseThrow()
-              + "; do the constants include all names that this run uses?");
-    }
-    return starts;
-  }
-
-  /** A result, with the codes of its reason and its warnings. */
-  private record Assessed(
-      Validation validation, Optional<Diagnostic> reason, List<Diagnostic> warnings) {
-
-    Assessed withDoubt(Optional<Diagnostic> doubt) {
-      return doubt.isEmpty() || validation.verdict() == Verdict.INCONCLUSIVE
-          ? this
-          : new Assessed(validation.inconclusive(doubt.get().text()), doubt, warnings);
-    }
-
-    Assessment assessment() {
-      return new Assessment(Verdicts.outcomeOf(validation.verdict()), reason, warnings);
-    }
-  }
-
-  /** The validation of one run. */
-  private final class Run {
-    private final List<CheckedSource> sources;
-    private final TraceHeader header;
-    private final GapTracker schedule;
-    private final CallOrder calls;
-    private final EventLineIndex lines;
-    private final long start = System.nanoTime();
-    private boolean startsOutsideInit;
-    private boolean showsAllChanges;
-    private List<String> searchWarnings = List.of();
-
-    Run(
-        List<CheckedSource> sources,
-        TraceHeader header,
-        Schedule schedule,
-        EventLineIndex lines,
-        CallOrder calls) {
-      this.calls = calls;
-      this.lines = lines;
-      this.sources = sources;
-      this.header = header;
-      // A single log has no event after its gap that the search could blame.
-      this.schedule =
-          new GapTracker(
-              schedule,
-              sources.size() > 1 && !hasTimes(sources) ? sources : List.of(),
-              calls,
-              new RepresentationCheck(spec, observations, initialStates));
-    }
-
-    Assessed validate() throws TraceException, SpecException {
-      Activity.update(Activity::markPrepared);
-      StopExplainer stops =
-          new StopExplainer(
-              spec, observations, schedule.rejections.check, search, options.maxTime(), lines);
-      List<SpecState> starts = starts(sources.getFirst(), header);
-      startsOutsideInit =
-          !header.start().isEmpty() && !new HashSet<>(initialStates).containsAll(starts);
-      if (starts.isEmpty()) {
-        return withMarkedGuesses(
-            result(
-                Verdict.VIOLATED,
-                unsearched(),
-                Optional.of(
-                    stops.initial(
-                        sources.getFirst().name(),
-                        header,
-                        observations.started(header, initialStates)))));
-      }
-      if (schedule.next(schedule.start()).isEmpty() && readFailure().isEmpty()) {
-        throw LogErrors.at(
-            sources.getFirst().name(),
-            header.line(),
-            sources
-                .getFirst()
-                .whyNameless()
-                .orElse("this run has no events, so there is nothing to validate"));
-      }
-      if (startsOutsideInit) {
-        schedule.rejections.check.start.begin(
-            header, starts.getFirst(), !options.hidden().isNone());
-      }
-      Search.Decision decision;
-      try {
-        decision =
-            search.decide(
-                schedule,
-                starts,
-                name -> sources.stream().mapToLong(source -> source.reportedOmissions(name)).sum());
-      } catch (EventEvaluationException e) {
-        if (!schedule.hasGapWithin(Long.MAX_VALUE)) {
-          throw e;
-        }
-        return result(Verdict.INCONCLUSIVE, unsearched(), Optional.empty());
-      }
-      Outcome outcome = decision.outcome();
-      searchWarnings = decision.warnings();
-      showsAllChanges = decision.showsAllChanges();
-      boolean reachesGap = schedule.hasGapWithin(outcome.matched());
-      Assessed found;
-      if (reachesGap
-          ? !schedule.isViolatedBeforeGap(outcome)
-          : readFailure().isPresent() && holds(outcome)) {
-        found = result(Verdict.INCONCLUSIVE, outcome, Optional.empty());
-      } else if (holds(outcome)
-          && calls.count() > 0
-          && calls.uncheckedCount() == outcome.matched()) {
-        found =
-            result(
-                Verdict.INCONCLUSIVE,
-                outcome,
-                Optional.empty(),
-                Optional.of(
-                    ValidationReason.INCOMPLETE_LOG.with(
-                        "every call was refused, failed or did not end, so nothing was checked")));
-      } else if (decision.doubt().isPresent()) {
-        found =
-            result(
-                Verdict.INCONCLUSIVE,
-                outcome,
-                Optional.empty(),
-                decision.doubt().map(ValidationReason.HIDDEN_STEPS::with));
-      } else {
-        found =
-            reachesGap
-                ? failed(outcome, stops.broken(outcome, requirements, names()))
-                : validation(outcome, stops);
-      }
-      checkMapping(found.validation().verdict());
-      if (found.validation().verdict() == Verdict.VIOLATED && options.lookAhead()) {
-        sources.forEach(CheckedSource::findRemainingDoubts);
-      }
-      return withGuesses(found);
-    }
-
-    private static Outcome unsearched() {
-      return new Outcome(
-          Outcome.Ending.BLOCKED, 0, List.of(), 0, 0, Optional.empty(), false, List.of());
-    }
-
-    private Assessed withGuesses(Assessed found) {
-      return withMarkedGuesses(
-          found.withDoubt(
-              ReaderDoubts.reason(
-                  found.validation(), sources, options.lookAhead() && calls.count() == 0)));
-    }
-
-    private Assessed withMarkedGuesses(Assessed found) {
-      return found.withDoubt(MarkedGuesses.reason(found.validation(), sources));
-    }
-
-    private static boolean holds(Outcome outcome) {
-      return (outcome.ending() == Outcome.Ending.ACCEPTED
-              || outcome.ending() == Outcome.Ending.STOPPED)
-          && outcome.nodes().stream().anyMatch(node -> node.broken().isEmpty());
-    }
-
-    /** Returns a sentence that says where and why a log could not be translated any further. */
-    private Optional<String> readFailure() {
-      return sources.stream()
-          .flatMap(source -> source.readFailure().stream())
-          .findFirst()
-          .map(
-              end ->
-                  "not checked from line "
-                      + end.line()
-                      + (sources.size() > 1 ? " of " + end.file() : "")
-                      + " on: "
-                      + end.problem());
-    }
-
-    /**
-     * Rejects a log that lacks the fields that the mapping expects. Without action names and
-     * arguments, nearly every log would hold. Without names, a correct log could also be violated,
-     * because the mapping may declare that some events are not steps.
-     */
-    private void checkMapping(Verdict verdict) throws TraceException {
-      for (CheckedSource source : sources) {
-        Optional<String> problem =
-            verdict == Verdict.HOLDS
-                ? source.whyNameless().or(source::whyWithoutArgument)
-                : options.lookAhead()
-                    ? source.whyAllNameless()
-                    : source.whyNameless().map(why -> "up to where this run stops, " + why);
-        if (problem.isEmpty() && verdict == Verdict.HOLDS && sources.size() > 1) {
-          problem = source.whyWithoutClock();
-        }
-        if (problem.isPresent()) {
-          throw LogErrors.at(source.name(), 0, problem.get());
-        }
-      }
-    }
-
-    private Assessed validation(Outcome outcome, StopExplainer stops)
-        throws TraceException, SpecException {
-      RepresentationCheck check = schedule.rejections.check;
-      Optional<String> badStart = check.start.problem(holds(outcome));
-      if (badStart.isPresent() && outcome.ending() != Outcome.Ending.EXHAUSTED) {
-        throw LogErrors.at(sources.getFirst().name(), header.line(), badStart.get());
-      }
-      Optional<Diagnostic> doubt =
-          outcome.ending() == Outcome.Ending.EXHAUSTED || holds(outcome)
-              ? check
-                  .removals
-                  .doubt()
-                  .or(check.start::doubt)
-                  .map(ValidationReason.AMBIGUOUS_LOG::with)
-              : checkRepresentation(outcome, stops);
-      if (outcome.ending() == Outcome.Ending.BLOCKED
-          && doubt.isEmpty()
-          && !lines.importsWording()
-          && sources.stream().allMatch(source -> source.whyNameless().isEmpty())) {
-        Assessed unexplained =
-            withGuesses(
-                result(Verdict.VIOLATED, outcome, stops.withoutReason(outcome, schedule, names())));
-        Activity.update(
-            activity -> {
-              activity.setProvisional(unexplained.assessment());
-              activity.setProvisional(unexplained.validation());
-            });
-      }
-      Activity.enter("the result was explained");
-      Assessed found =
-          switch (outcome.ending()) {
-            case EXHAUSTED ->
-                result(Verdict.INCONCLUSIVE, outcome, stops.furthest(outcome, schedule, names()));
-            case BLOCKED -> failed(outcome, stops.blocked(outcome, schedule, names()));
-            case ACCEPTED, STOPPED ->
-                holds(outcome)
-                    ? result(Verdict.HOLDS, outcome, Optional.empty())
-                    : failed(outcome, stops.broken(outcome, requirements, names()));
-          };
-      return found.withDoubt(doubt);
-    }
-
-    private Optional<Diagnostic> checkRepresentation(Outcome outcome, StopExplainer stops)
-        throws TraceException, SpecException {
-      try {
-        return stops.checkRepresentation(outcome, schedule);
-      } catch (TraceException e) {
-        // A cut can change the type of a value: in logfmt, a key without its value is true.
-        return Optional.of(ReaderDoubts.unendedLine(e, sources).orElseThrow(() -> e));
-      }
-    }
-
-    private Assessed failed(Outcome outcome, Validation.Stop stop) {
-      // Prefer the message of the stop, because it can cite earlier lines.
-      Optional<String> unsupported =
-          StopExplainer.unsupported(stop.reason())
-              .or(outcome::budget)
-              .or(() -> StopExplainer.beyondBounds(spec, stop));
-      return unsupported.isPresent()
-          ? result(
-              Verdict.INCONCLUSIVE,
-              outcome,
-              Optional.empty(),
-              unsupported.map(ValidationReason.UNSUPPORTED_STEP::with))
-          : result(Verdict.VIOLATED, outcome, Optional.of(stop));
-    }
-
-    private Assessed result(Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
-      ValidationReason code =
-          outcome.ending() == Outcome.Ending.EXHAUSTED
-              ? ValidationReason.BUDGET
-              : ValidationReason.UNSUPPORTED_STEP;
-      return result(verdict, outcome, stop, outcome.budget().map(code::with));
-    }
-
-    private Assessed result(
-        Verdict verdict,
-        Outcome outcome,
-        Optional<Validation.Stop> stop,
-        Optional<Diagnostic> whyInconclusive) {
-      Optional<Diagnostic> reason =
-          verdict == Verdict.INCONCLUSIVE
-              ? whyInconclusive.or(() -> readFailure().map(ValidationReason.INCOMPLETE_LOG::with))
-              : whyInconclusive;
-      List<Diagnostic> warnings = warnings(verdict, outcome, stop);
-      Validation validation =
-          new Validation(
-              verdict,
-              outcome.matched(),
-              verdict == Verdict.VIOLATED ? stop : Optional.empty(),
-              verdict == Verdict.VIOLATED ? Optional.empty() : stop,
-              reason.map(Diagnostic::text),
-              sample(verdict, outcome),
-              outcome.nodes().size(),
-              outcome.peak(),
-              outcome.examined(),
-              Diagnostic.texts(warnings),
-              Duration.ofNanos(System.nanoTime() - start));
-      return new Assessed(validation, reason, warnings);
-    }
-
-    /**
-     * Returns a sample of the final nodes. The first is shown to the user, so for a run that holds
-     * it must not violate an invariant.
-     */
-    private static List<Node> sample(Verdict verdict, Outcome outcome) {
-      return outcome.nodes().stream()
-          .sorted(
-              Comparator.comparing(node -> verdict == Verdict.HOLDS && node.broken().isPresent()))
-          .limit(MAX_SAMPLED_NODES)
-          .toList();
-    }
-
-    private List<Diagnostic> warnings(
-        Verdict verdict, Outcome outcome, Optional<Validation.Stop> stop) {
-      // The recorder of a catalog protocol leaves out the variables that only its extensions
-      // change.
-      boolean isComplete = header.protocol().isPresent() && showsAllChanges && outcome.peak() == 1;
-      List<Diagnostic> warnings =
-          new ArrayList<>(
-              new ValidationWarnings(spec, sources, calls).of(verdict, outcome, isComplete));
-      searchWarnings.stream().map(ValidationWarning.SEARCH::with).forEach(warnings::add);
-      if (verdict != Verdict.VIOLATED) {
-        warnings.addAll(UncheckedFormulas.warnings(requirements, options.checkInvariants()));
-      }
-      if (startsOutsideInit) {
-        warnings.addFirst(
-            ValidationWarning.ASSUMED_START.with(
-                "the run begins in a state that is not an initial state of the spec, with the log's"
-                    + " values for "
-                    + header.start().keySet().stream()
-                        .map(Place::variable)
-                        .distinct()
-                        .collect(Collectors.joining(", "))
-                    + "; whether the spec can reach this state was not checked"));
-      }
-      long others = stop.map(blocked -> blocked.prefix().others()).orElse(0L);
-      if (others > 0) {
-        warnings.add(
-            ValidationWarning.ORDER.with(
-                "the longest prefix is one of "
-                    + (others + 1)
-                    + " that are equally long: other orders of the events stop at other events"));
-      }
-      return warnings;
-    }
-
-    private List<String> names() {
-      return hasTimes(sources) ? List.of() : sources.stream().map(CheckedSource::name).toList();
-    }
+    return engine.explain(source, header, number);
   }
 }

@@ -1,7 +1,10 @@
 package dev.lockstep.cli;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -18,7 +21,12 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Result;
+import dev.lockstep.simulation.Recording;
 import dev.lockstep.tlc.ModelChecker;
+import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.Validator;
+import dev.lockstep.validation.internal.run.ReleasedResults;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -318,7 +326,7 @@ class ArchitectureTest {
   @CsvSource({
     "tlc.ModelChecker,                               check|search",
     "corpus.LogValidator,                            validate",
-    "validation.Validator,                           validate",
+    "validation.internal.run.ValidationEngine,       validate",
     "history.linearizability.LinearizabilityChecker, check|explain",
     "history.transaction.IsolationChecker,           check",
     "history.session.SessionChecker,                 check",
@@ -349,6 +357,41 @@ class ArchitectureTest {
             DescribedPredicate.describe(
                 "the target is a released adapter of the drive",
                 access -> DRIVE_ADAPTERS.test(access.getTargetOwner())))
+        .check(CLASSES);
+  }
+
+  /** {@link Validator} is a released adapter, whose results have lost their codes. */
+  @Test
+  void logs_are_validated_by_the_engine_and_not_by_its_adapter() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Validator.class, Recording.class)
+        .should()
+        .accessClassesThat()
+        .belongToAnyOf(Validator.class)
+        .check(CLASSES);
+  }
+
+  @Test
+  void one_class_builds_the_released_result_of_a_validation() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Validation.class, ReleasedResults.class)
+        .should()
+        .callConstructorWhere(target(owner(equivalentTo(Validation.class))))
+        .check(CLASSES);
+  }
+
+  /** The exempt classes pass a run to a released analysis: the slice, the causes or the report. */
+  @Test
+  void internal_code_does_not_convert_a_run_to_its_released_form() {
+    noClasses()
+        .that()
+        .resideInAPackage("..internal..")
+        .and()
+        .haveNameNotMatching(".*\\.(SliceOption|CauseSearch|LogResult)")
+        .should()
+        .callMethod(ReleasedResults.class, "validation", ValidatedRun.class)
         .check(CLASSES);
   }
 
@@ -400,9 +443,9 @@ class ArchitectureTest {
   }
 
   /**
-   * {@link ModelChecker} is exempt. It is a released adapter for the internal checker, which uses
-   * the released types of the same package, and none of them can move. The same applies to the
-   * adapters of the drive.
+   * {@link ModelChecker} and {@link Validator} are exempt. Each is a released adapter for an
+   * internal engine, which uses the released types of the same package, and none of them can move.
+   * The same applies to the adapters of the drive.
    */
   @Test
   void packages_have_no_cycles() {
@@ -414,6 +457,8 @@ class ArchitectureTest {
             JavaClass.Predicates.equivalentTo(ModelChecker.class),
             resideInAPackage("dev.lockstep.tlc.internal.."))
         .ignoreDependency(DRIVE_ADAPTERS, resideInAPackage("dev.lockstep.driver.internal.."))
+        .ignoreDependency(
+            equivalentTo(Validator.class), resideInAPackage("dev.lockstep.validation.internal.."))
         .check(CLASSES);
   }
 

@@ -305,7 +305,7 @@ public final class Design {
   Result resultOf(ValidationResult found) {
     List<String> violated =
         found.runs().stream()
-            .flatMap(run -> run.validation().stopped().stream())
+            .flatMap(run -> run.stopped().stream())
             .flatMap(
                 stop ->
                     stop.reason() instanceof Reason.InvariantBroken broken

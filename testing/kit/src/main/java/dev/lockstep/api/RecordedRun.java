@@ -213,7 +213,7 @@ final class RecordedRun {
             Optional.empty(),
             found -> {
               if (found.assessment().outcome() == Outcome.HOLDS
-                  && found.runs().stream().allMatch(run -> run.validation().matched() == 0)) {
+                  && found.runs().stream().allMatch(run -> run.matched() == 0)) {
                 return incomplete(NO_STEP);
               }
               return withReport ? spec.resultOf(found) : Result.of(found.assessment(), "");

@@ -6,11 +6,13 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.conformance.Budget;
 import dev.lockstep.mutants.KillLayer;
 import dev.lockstep.search.SearchOptions;
+import dev.lockstep.simulation.internal.RecordedRuns;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.validation.Validation;
-import dev.lockstep.validation.Validator;
+import dev.lockstep.validation.internal.run.ValidatedRun;
+import dev.lockstep.validation.internal.run.ValidationEngine;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -87,7 +89,7 @@ public final class TraceLayer implements KillLayer, AutoCloseable {
     // Limit the steps, because a protocol that never reaches its goal would run for a long time.
     Simulation<M> simulation = new Simulation<>(subject.get(), Faults.DEFAULT, events);
     Spec spec = files.isPresent() ? unboundedSpec(files.get(), subject.get()) : code.spec();
-    Validator validator = new Validator(spec, SearchOptions.DEFAULT);
+    ValidationEngine engine = new ValidationEngine(spec, SearchOptions.DEFAULT);
     long read = 0;
     for (long run = 0;
         run < runs && read < events && budget.reached(0, since(start)).isEmpty();
@@ -97,7 +99,7 @@ public final class TraceLayer implements KillLayer, AutoCloseable {
         continue;
       }
       read += recording.events().size();
-      Validation validation = recording.validate(validator);
+      ValidatedRun validation = RecordedRuns.validate(engine, new RecordedSource(recording));
       if (validation.verdict() == Verdict.VIOLATED) {
         return new Finding(
             true,

@@ -7,7 +7,6 @@ import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.logcheck.internal.LogValidation;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.mapping.Mapping;
@@ -18,7 +17,7 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.RunSpecs;
-import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,14 +167,14 @@ final class Judge implements AutoCloseable {
   }
 
   private static Finding finding(ValidationResult result) {
-    RunResult run = result.runs().getFirst();
-    Validation validation = run.validation();
-    long line = validation.stopped().map(stop -> stop.event().line()).orElse(0);
+    ValidatedRun run = result.runs().getFirst();
+
+    long line = run.stopped().map(stop -> stop.event().line()).orElse(0);
     String summary =
-        switch (run.found().validation().verdict()) {
-          case HOLDS -> "the spec allows all " + validation.matched() + " events";
+        switch (run.lenientVerdict()) {
+          case HOLDS -> "the spec allows all " + run.matched() + " events";
           case VIOLATED -> "line " + line + " of " + Run.MESSAGES;
-          case INCONCLUSIVE -> "only " + validation.matched() + " events could be checked";
+          case INCONCLUSIVE -> "only " + run.matched() + " events could be checked";
         };
     return new Finding(run.assessment(), summary, line).with(result.explanation(run));
   }

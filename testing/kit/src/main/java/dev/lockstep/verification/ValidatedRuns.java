@@ -6,16 +6,18 @@ import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.kit.internal.Tasks;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.simulation.Faults;
+import dev.lockstep.simulation.RecordedSource;
 import dev.lockstep.simulation.Recording;
 import dev.lockstep.simulation.RunResult;
 import dev.lockstep.simulation.Simulation;
 import dev.lockstep.simulation.Subject;
 import dev.lockstep.simulation.Subjects;
+import dev.lockstep.simulation.internal.RecordedRuns;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.validation.Validation;
-import dev.lockstep.validation.Validator;
+import dev.lockstep.validation.internal.run.ValidatedRun;
+import dev.lockstep.validation.internal.run.ValidationEngine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +67,7 @@ record ValidatedRuns(
     long seed = options.seed();
     TreeSet<String> actionsOfSpec;
     try (Spec spec = Spec.load(files.spec(Subjects.constants(subject)))) {
-      Validator validator = new Validator(spec, SearchOptions.DEFAULT);
+      ValidationEngine engine = new ValidationEngine(spec, SearchOptions.DEFAULT);
       for (; run < options.runs() && events < options.events(); run++) {
         Recording<M> recording = simulation.record(seed, run);
         RunResult<M> result = recording.result();
@@ -76,8 +78,8 @@ record ValidatedRuns(
             "run %d under seed %d with %d nodes"
                 .formatted(run, seed, subject.cluster().nodes().size());
         result.violation().ifPresent(found -> problems.add(name + " breaks " + found.property()));
-        Validation validation = recording.validate(validator);
-        validating = validating.plus(validation.elapsed());
+        ValidatedRun validation = RecordedRuns.validate(engine, new RecordedSource(recording));
+        validating = validating.plus(validation.search().elapsed());
         events += validation.matched();
         validation
             .stopped()

@@ -9,8 +9,8 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
-import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.internal.ValidationReason;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -101,7 +101,7 @@ final class MissingCauses {
       hasCauses = true;
       // If time runs out, a violation that has not been checked for missing causes must not become
       // the verdict.
-      Activity.update(activity -> activity.withhold(Validation.class));
+      Activity.update(activity -> activity.withhold(ValidatedRun.class));
     }
     long now = event.clock().orElse(0L);
     event.node().ifPresent(node -> clocks(node).add(now, hasCauses));
@@ -133,12 +133,11 @@ final class MissingCauses {
    * at or before the violating event.
    */
   ValidatedRun judge(ValidatedRun found, Order order) throws TraceException {
-    if (!hasCauses || found.validation().verdict() != Verdict.VIOLATED) {
+    if (!hasCauses || found.verdict() != Verdict.VIOLATED) {
       return found;
     }
     if (order == Order.LAMPORT) {
-      return upTo(
-          found.validation().stopped().flatMap(stop -> stop.event().clock()).orElse(0L), found);
+      return upTo(found.stopped().flatMap(stop -> stop.event().clock()).orElse(0L), found);
     }
     // In the other orders a cause may be read after its effect, so read the run to its end.
     for (TraceSource source : sources) {

@@ -3,8 +3,6 @@ package dev.lockstep.corpus.internal;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.causality.MergedRuns;
 import dev.lockstep.causality.Order;
-import dev.lockstep.common.internal.result.Assessment;
-import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.evidence.Coverage;
 import dev.lockstep.formats.internal.Headers;
 import dev.lockstep.formats.internal.LogErrors;
@@ -15,7 +13,6 @@ import dev.lockstep.mapping.internal.sources.ItfReader;
 import dev.lockstep.mapping.internal.sources.TranslatedSource;
 import dev.lockstep.mapping.internal.translation.EnumSpelling;
 import dev.lockstep.mapping.internal.translation.SpecWords;
-import dev.lockstep.search.Line;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -28,10 +25,9 @@ import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.validation.Explanation;
 import dev.lockstep.validation.RunSpecs;
-import dev.lockstep.validation.Validation;
-import dev.lockstep.validation.Validator;
-import dev.lockstep.validation.internal.AssessedOrder;
 import dev.lockstep.validation.internal.ValidationWarning;
+import dev.lockstep.validation.internal.run.ValidatedRun;
+import dev.lockstep.validation.internal.run.ValidationEngine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +81,7 @@ public final class RunValidator {
   private final SearchOptions options;
   private final Optional<Coverage> coverage;
   private final boolean reportsSpecErrors;
-  private final Map<Spec, Validator> validators = new ConcurrentHashMap<>();
+  private final Map<Spec, ValidationEngine> engines = new ConcurrentHashMap<>();
 
   /**
    * Creates a validator for logs that are translated by {@code mapping}.
@@ -272,7 +268,7 @@ public final class RunValidator {
         return List.of();
       }
       header = Optional.of(spellConstants(List.of(mapped), header.get()));
-      return validator(prepare(List.of(mapped), header.get(), name, names))
+      return engine(prepare(List.of(mapped), header.get(), name, names))
           .explain(mapped, header.get(), event);
     }
   }
@@ -330,28 +326,27 @@ public final class RunValidator {
 
   private ValidatedRun validate(Spec spec, int number, TraceSource source, TraceHeader header)
       throws TraceException, SpecException {
-    List<Assessment> assessed = new ArrayList<>();
-    AssessedOrder order = new AssessedOrder(logs -> new Line(logs.getFirst()), assessed::add);
-    Validation found =
-        coverage.isPresent()
-            ? coverage.get().validate(spec, options, source.name(), List.of(source), header, order)
-            : validator(spec).validate(List.of(source), header, order);
-    return new ValidatedRun(number, header, found, assessed.getFirst(), Optional.empty());
+    if (coverage.isEmpty()) {
+      return engine(spec).validate(source, header).at(number, header, Optional.empty());
+    }
+    Coverage.Recorder recorder = coverage.get().recorder(source.name(), spec);
+    ValidatedRun found =
+        new ValidationEngine(spec, options.withWays(recorder.listener())).validate(source, header);
+    recorder.end(found.verdict(), found.search().nodes());
+    return found.at(number, header, Optional.empty());
   }
 
   private ValidatedRun validate(Spec spec, int number, MergedRuns runs, TraceHeader header)
       throws TraceException, SpecException {
-    List<Assessment> assessed = new ArrayList<>();
-    Validation found =
-        validator(spec)
-            .validate(runs.logs(), header, new AssessedOrder(runs::schedule, assessed::add));
-    return new ValidatedRun(number, header, found, assessed.getFirst(), Optional.of(runs.order()));
+    return engine(spec)
+        .validate(runs.logs(), header, runs::schedule)
+        .at(number, header, Optional.of(runs.order()));
   }
 
   /**
    * Validates the run with the given number, counted from 1, in logs that have just been reopened.
    */
-  private Optional<Validation> validateAgain(Spec spec, MergedRuns runs, int number)
+  private Optional<ValidatedRun> validateAgain(Spec spec, MergedRuns runs, int number)
       throws TraceException, SpecException {
     Optional<TraceHeader> header = runs.nextRun();
     for (int skipped = 1; skipped < number && header.isPresent(); skipped++) {
@@ -359,15 +354,15 @@ public final class RunValidator {
     }
     return header.isEmpty()
         ? Optional.empty()
-        : Optional.of(validator(spec).validate(runs.logs(), header.get(), runs::schedule));
+        : Optional.of(engine(spec).validate(runs.logs(), header.get(), runs::schedule));
   }
 
-  private Validator validator(Spec spec) throws SpecException {
-    Validator known = validators.get(spec);
+  private ValidationEngine engine(Spec spec) throws SpecException {
+    ValidationEngine known = engines.get(spec);
     if (known == null) {
       Activity.enter("the initial states were computed");
-      known = new Validator(spec, options);
-      validators.put(spec, known);
+      known = new ValidationEngine(spec, options);
+      engines.put(spec, known);
     }
     return known;
   }
@@ -378,28 +373,9 @@ public final class RunValidator {
    * user did not ask to check these, so no warning is needed.
    */
   private ValidatedRun withoutOwnAssumptions(ValidatedRun run) {
-    if (specs.files().isEmpty()) {
-      return run;
-    }
-    Validation found = run.validation();
-    List<Diagnostic> warnings =
-        run.assessment().warnings().stream()
-            .filter(warning -> !warning.is(ValidationWarning.UNCHECKABLE_PROPERTIES))
-            .toList();
-    Validation changed =
-        new Validation(
-            found.verdict(),
-            found.matched(),
-            found.stopped(),
-            found.furthest(),
-            found.exhausted(),
-            found.nodes(),
-            found.stateCount(),
-            found.peakStates(),
-            found.examined(),
-            Diagnostic.texts(warnings),
-            found.elapsed());
-    return run.with(changed, run.assessment().reason(), warnings);
+    return specs.files().isEmpty()
+        ? run
+        : run.withoutWarnings(ValidationWarning.UNCHECKABLE_PROPERTIES);
   }
 
   private ValidatedRun withSpecWarnings(Spec spec, ValidatedRun run) {

@@ -12,6 +12,7 @@ import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.internal.guess.GuessingSource;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.internal.ValidationReason;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class TruncationRecheck {
   /** Validates the run again, using logs that have just been reopened. */
   @FunctionalInterface
   interface Revalidator {
-    Optional<Validation> validate(List<TraceSource> sources) throws TraceException, SpecException;
+    Optional<ValidatedRun> validate(List<TraceSource> sources) throws TraceException, SpecException;
   }
 
   private TruncationRecheck() {}
@@ -54,19 +55,7 @@ final class TruncationRecheck {
     if (!found.assessment().hasReason(ValidationReason.UNENDED_LINE)) {
       return found;
     }
-    Validation second = recheck(spec, found.validation(), read, mapping, validate);
-    return second.verdict() == Verdict.VIOLATED
-        ? found.with(second, Optional.empty(), found.assessment().warnings())
-        : found;
-  }
 
-  private static Validation recheck(
-      Spec spec,
-      Validation found,
-      List<TraceSource> read,
-      UnaryOperator<TraceSource> mapping,
-      Revalidator validate)
-      throws IOException {
     Optional<GuessingSource.LastLine> last =
         read.stream()
             .flatMap(
@@ -89,7 +78,7 @@ final class TruncationRecheck {
         again.add(mapping.apply(reopened.get()));
         ((GuessingSource) again.getLast()).omitUncertainValue();
       }
-      Validation second = validate.validate(again).orElse(found);
+      ValidatedRun second = validate.validate(again).orElse(found);
       if (second.stopped().isPresent()) {
         // The second reading may be violated for another reason, such as an invariant that an
         // earlier event breaks.
@@ -98,12 +87,12 @@ final class TruncationRecheck {
         boolean isSame =
             certain.number() == written.number()
                 && certain.reason().getClass() == written.reason().getClass();
-        return violation(isSame ? found : second, isSame ? written : certain, found.warnings());
+        return found.violatedAs(isSame ? found : second);
       }
       return read.size() == 1
               && !ReaderStates.of(read.getFirst()).hasTimes
               && rulesOutLongerNumber(spec, last.get(), second)
-          ? violation(found, found.furthest().get(), found.warnings())
+          ? found.violatedAs(found)
           : found;
     } catch (TraceException | SpecException e) {
       // The line cannot be judged without its last value, so the result depends on that value.
@@ -123,37 +112,21 @@ final class TruncationRecheck {
    * @param second the result of validating without that value
    */
   private static boolean rulesOutLongerNumber(
-      Spec spec, GuessingSource.LastLine last, Validation second) {
+      Spec spec, GuessingSource.LastLine last, ValidatedRun second) {
     // The result lists all final states only if the search never held more states than it lists.
     if (second.verdict() != Verdict.HOLDS
-        || second.peakStates() > second.nodes().size()
+        || second.search().peakStates() > second.search().nodes().size()
         || last.number().isEmpty()) {
       return false;
     }
     Map.Entry<Place, LoggedValue> number = last.number().get();
     Observations observations = Observations.of(spec, List.of());
     SortedMap<Place, LoggedValue> written = new TreeMap<>(Map.ofEntries(number));
-    return second.states().stream()
+    return second.search().states().stream()
         .map(state -> observations.differences(written, state))
         .allMatch(
             differences ->
                 !differences.isEmpty()
                     && !differences.getFirst().spec().startsWith(number.getValue().toString()));
-  }
-
-  private static Validation violation(
-      Validation found, Validation.Stop stop, List<String> warnings) {
-    return new Validation(
-        Verdict.VIOLATED,
-        found.matched(),
-        Optional.of(stop),
-        Optional.empty(),
-        Optional.empty(),
-        found.nodes(),
-        found.stateCount(),
-        found.peakStates(),
-        found.examined(),
-        warnings,
-        found.elapsed());
   }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.logcheck.internal;
 
-import dev.lockstep.corpus.internal.ValidatedRun;
 import dev.lockstep.evidence.CauseFinder;
 import dev.lockstep.evidence.Causes;
 import dev.lockstep.report.Report;
@@ -9,6 +8,8 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.run.ReleasedResults;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -44,8 +45,7 @@ final class CauseSearch {
   LogResult addTo(LogResult log) {
     List<ValidatedRun> violated =
         log.runs().stream()
-            .map(RunResult::found)
-            .filter(run -> run.validation().stopped().flatMap(Validation.Stop::nearest).isPresent())
+            .filter(run -> run.stopped().flatMap(Validation.Stop::nearest).isPresent())
             .limit(remainingRuns)
             .toList();
     if (violated.isEmpty() || !request.files(log.name()).stream().allMatch(Files::isRegularFile)) {
@@ -54,15 +54,7 @@ final class CauseSearch {
     remainingRuns -= violated.size();
     Map<Integer, Causes> found = new HashMap<>();
     monitor.searchCauses(shouldStop -> search(log.name(), violated, shouldStop, found));
-    return new LogResult(
-        log.name(),
-        log.runs().stream()
-            .map(
-                run ->
-                    new RunResult(
-                        run.found(), run.strict(), Optional.ofNullable(found.get(run.number()))))
-            .toList(),
-        log.error());
+    return new LogResult(log.name(), log.runs(), log.error(), found);
   }
 
   private void search(
@@ -70,7 +62,7 @@ final class CauseSearch {
       List<ValidatedRun> violated,
       BooleanSupplier shouldStop,
       Map<Integer, Causes> found) {
-    if (violated.stream().anyMatch(run -> run.validation().matched() >= LONG_RUN)) {
+    if (violated.stream().anyMatch(run -> run.matched() >= LONG_RUN)) {
       monitor.causesTakeLong(log);
     }
     List<ValidatedRun> remaining = new ArrayList<>(violated);
@@ -108,7 +100,7 @@ final class CauseSearch {
   private static Optional<Causes> find(
       CauseFinder finder, RunSpecs specs, String log, ValidatedRun run) throws SpecException {
     try {
-      return finder.find(specs.spec(run.header(), log), run.validation());
+      return finder.find(specs.spec(run.header(), log), ReleasedResults.validation(run));
     } catch (TraceException e) {
       throw new IllegalStateException("the spec of a run that was validated is gone", e);
     }
@@ -119,6 +111,6 @@ final class CauseSearch {
   }
 
   private static Optional<Long> stopNumber(ValidatedRun run) {
-    return run.validation().stopped().map(Validation.Stop::number);
+    return run.stopped().map(Validation.Stop::number);
   }
 }

@@ -1,9 +1,14 @@
 package dev.lockstep.logcheck.internal;
 
 import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.evidence.Causes;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.internal.run.ReleasedResults;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,25 +16,54 @@ import java.util.Optional;
  *
  * @param runs the runs that could be validated
  * @param error the first of its {@link #errors}
+ * @param causes the events on which a violation depends, by the number of the run, if they were
+ *     searched for
  */
-public record LogResult(String name, List<RunResult> runs, Optional<TraceException> error) {
+public record LogResult(
+    String name,
+    List<ValidatedRun> runs,
+    Optional<TraceException> error,
+    Map<Integer, Causes> causes) {
 
-  /** Copies the runs. */
+  /** Copies the runs and the causes. */
   public LogResult {
     runs = List.copyOf(runs);
+    causes = Map.copyOf(causes);
+  }
+
+  /** Creates a result without causes. */
+  public LogResult(String name, List<ValidatedRun> runs, Optional<TraceException> error) {
+    this(name, runs, error, Map.of());
+  }
+
+  /** Returns the causes of a run's violation. */
+  public Optional<Causes> causesOf(ValidatedRun run) {
+    return Optional.ofNullable(causes.get(run.number()));
   }
 
   /** Returns the errors of single runs, and then the error that has ended the reading. */
   public List<TraceException> errors() {
-    return toReport().errors();
+    return new LogReport(name, List.of(), error).errors();
   }
 
   /** Returns the worst verdict of the runs, or an empty result if the log has an error. */
   public Optional<Verdict> verdict() {
-    return toReport().verdict();
+    return error.isPresent()
+        ? Optional.empty()
+        : Optional.of(Verdict.worstOf(runs.stream().map(ValidatedRun::verdict).toList()));
   }
 
+  /** Returns the form that the released HTML report takes. */
   LogReport toReport() {
-    return new LogReport(name, runs.stream().map(RunResult::toReport).toList(), error);
+    return new LogReport(name, runs.stream().map(LogResult::toReport).toList(), error);
+  }
+
+  static RunReport toReport(ValidatedRun run) {
+    return new RunReport(
+        run.number(),
+        run.header(),
+        ReleasedResults.validation(run),
+        ReleasedResults.headerWarnings(run),
+        run.order());
   }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.Explanation;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ public final class LogValidation {
   }
 
   private LogResult validateLog(String log) throws SpecException, IOException {
-    List<RunResult> runs = new ArrayList<>();
+    List<ValidatedRun> runs = new ArrayList<>();
     Optional<LogResult> result = Optional.empty();
     monitor.logStarted(log);
     try {
@@ -117,11 +118,11 @@ public final class LogValidation {
               validator,
               log,
               found -> {
-                RunResult run = new RunResult(found.withoutPaths(), request.strict);
+                ValidatedRun run = found.withoutPaths().strict(request.strict);
                 monitor.runEnded(log, run);
                 if (page.isPresent()) {
                   monitor.drawing();
-                  page.get().draw(log, new RunResult(found, request.strict).toReport());
+                  page.get().draw(log, LogResult.toReport(found.strict(request.strict)));
                 }
                 runs.add(run);
                 return true;

@@ -3,7 +3,6 @@ package dev.lockstep.logcheck.internal;
 import dev.lockstep.causality.Order;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.corpus.internal.RunValidator;
-import dev.lockstep.corpus.internal.ValidatedRun;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.LineReader;
@@ -13,6 +12,7 @@ import dev.lockstep.trace.internal.LogTail;
 import dev.lockstep.trace.internal.StoppablePipe;
 import dev.lockstep.validation.internal.ValidationReason;
 import dev.lockstep.validation.internal.ValidationWarning;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,14 +43,14 @@ public final class LogWatch {
     void waiting();
 
     /** Receives the result of a run. */
-    void runEnded(RunResult run);
+    void runEnded(ValidatedRun run);
   }
 
   private final ValidationRequest request;
   private final Optional<Duration> idleTimeout;
   private final Monitor monitor;
   private final RunValidator validator;
-  private final List<RunResult> runs = new ArrayList<>();
+  private final List<ValidatedRun> runs = new ArrayList<>();
   private Optional<LogTail> tail = Optional.empty();
 
   /** Creates a watch that ends when no file has grown for {@code idleTimeout}. */
@@ -79,11 +79,11 @@ public final class LogWatch {
   }
 
   private boolean accept(ValidatedRun found) {
-    RunResult run = new RunResult(afterRotations(found), request.strict);
+    ValidatedRun run = afterRotations(found).strict(request.strict);
     runs.add(run);
     monitor.runEnded(run);
     // Strictness does not count here, so that a warning does not hide a later run's violation.
-    return run.found().validation().verdict() == Verdict.HOLDS;
+    return run.lenientVerdict() == Verdict.HOLDS;
   }
 
   /**
@@ -99,7 +99,7 @@ public final class LogWatch {
       if (logs.isOutdated()) {
         continue;
       }
-      if (error.isPresent() || read.getFirst().validation().verdict() != Verdict.VIOLATED) {
+      if (error.isPresent() || read.getFirst().verdict() != Verdict.VIOLATED) {
         read.forEach(this::accept);
         return error;
       }
@@ -110,11 +110,7 @@ public final class LogWatch {
           logs.logsSoFar(),
           Order.LAMPORT,
           /* byNode= */ false,
-          found ->
-              accept(
-                  found.validation().verdict() == Verdict.HOLDS
-                      ? found.inconclusive(doubt)
-                      : found));
+          found -> accept(found.verdict() == Verdict.HOLDS ? found.inconclusive(doubt) : found));
     }
   }
 

@@ -6,13 +6,15 @@ import dev.lockstep.common.internal.result.ResultFormatter;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.RunReport;
-import dev.lockstep.corpus.internal.ValidatedRun;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.ValidationReason;
 import dev.lockstep.validation.internal.ValidationWarning;
+import dev.lockstep.validation.internal.run.SearchSummary;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,40 +26,42 @@ public final class ValidationFormatter implements ResultFormatter {
   public void print(Object result, TextOutput output) {
     ValidationText text = new ValidationText(output, output::line, StepNames.WITHOUT_SPEC);
     if (result instanceof LogReport log) {
-      List<RunResult> runs = log.runs().stream().map(ValidationFormatter::resultOf).toList();
+      List<ValidatedRun> runs = log.runs().stream().map(ValidationFormatter::resultOf).toList();
       text.print(new LogResult(log.name(), runs, log.error()));
     } else if (result instanceof RunReport run) {
-      text.print("run " + run.number(), resultOf(run));
+      text.print("run " + run.number(), resultOf(run), Optional.empty());
     } else if (result instanceof Validation found) {
       TraceHeader unused = TraceHeader.of("", new TreeMap<>());
-      text.print("the run", resultOf(new RunReport(1, unused, found, List.of())));
+      text.print("the run", resultOf(new RunReport(1, unused, found, List.of())), Optional.empty());
     }
   }
 
-  private static RunResult resultOf(RunReport run) {
-    Validation old = run.validation();
-    Validation found =
-        new Validation(
-            old.verdict(),
-            old.matched(),
-            old.stopped().map(ValidationFormatter::readable),
-            old.furthest().map(ValidationFormatter::readable),
-            old.exhausted(),
-            old.nodes(),
-            old.stateCount(),
-            old.peakStates(),
-            old.examined(),
-            old.warnings(),
-            old.elapsed());
-    // The released records have lost the codes of their warnings, which the text does not need.
+  private static ValidatedRun resultOf(RunReport run) {
+    Validation found = run.validation();
+    // The released records have lost their codes, which the text does not need.
     List<Diagnostic> warnings =
         Stream.concat(run.warnings().stream(), found.warnings().stream())
             .map(ValidationWarning.READER::with)
             .toList();
-    Assessment assessment = Assessment.of(Verdicts.outcomeOf(found.verdict()), warnings);
-    return new RunResult(
-        new ValidatedRun(run.number(), run.header(), found, assessment, run.order()),
-        /* strict= */ false);
+    Assessment assessment =
+        new Assessment(
+            Verdicts.outcomeOf(found.verdict()),
+            found.exhausted().map(ValidationReason.BUDGET::with),
+            warnings);
+    return new ValidatedRun(
+        run.number(),
+        run.header(),
+        run.order(),
+        assessment,
+        run.warnings().size(),
+        found.stopped().or(found::furthest).map(ValidationFormatter::readable),
+        new SearchSummary(
+            found.matched(),
+            found.nodes(),
+            found.stateCount(),
+            found.peakStates(),
+            found.examined(),
+            found.elapsed()));
   }
 
   /** Leaves out the state if its spec has been closed, because {@code toString} must not throw. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.evidence.Causes;
 import dev.lockstep.report.ReasonJson;
 import dev.lockstep.report.internal.CauseJson;
 import dev.lockstep.tlc.ActionCall;
@@ -11,6 +12,8 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.run.SearchSummary;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,13 +27,12 @@ public final class ValidationJson {
 
   /** Adds the totals of all logs, and the result of each log. */
   public static ObjectNode addTo(ObjectNode document, List<LogResult> logs) {
-    List<Validation> validations =
-        logs.stream().flatMap(report -> report.runs().stream()).map(RunResult::validation).toList();
+    List<ValidatedRun> runs = logs.stream().flatMap(report -> report.runs().stream()).toList();
     document
-        .put("runs", validations.size())
-        .put("matched", validations.stream().mapToLong(Validation::matched).sum());
-    validations.stream()
-        .flatMap(validation -> validation.stopped().stream())
+        .put("runs", runs.size())
+        .put("matched", runs.stream().mapToLong(ValidatedRun::matched).sum());
+    runs.stream()
+        .flatMap(run -> run.stopped().stream())
         .findFirst()
         .ifPresent(stop -> document.set("reason", ReasonJson.of(stop.reason())));
     ArrayNode files = document.putArray("files");
@@ -43,7 +45,7 @@ public final class ValidationJson {
     ObjectNode node = object().put("file", report.name());
     report.verdict().ifPresent(verdict -> node.put("verdict", TextFormats.word(verdict)));
     ArrayNode runs = node.putArray("runs");
-    report.runs().forEach(run -> runs.add(run(run)));
+    report.runs().forEach(run -> runs.add(run(run, report.causesOf(run))));
     report.error().ifPresent(error -> node.set("error", error(error)));
     report.errors().stream()
         .skip(1)
@@ -63,26 +65,26 @@ public final class ValidationJson {
     return problem;
   }
 
-  private static ObjectNode run(RunResult run) {
-    Validation validation = run.validation();
+  private static ObjectNode run(ValidatedRun run, Optional<Causes> causes) {
+    SearchSummary search = run.search();
     ObjectNode node =
         object()
             .put("run", run.number())
-            .put("line", run.found().header().line())
-            .put("verdict", TextFormats.word(validation.verdict()))
-            .put("matched", validation.matched())
-            .put("states", validation.stateCount())
-            .put("peakStates", validation.peakStates())
-            .put("examined", validation.examined())
-            .put("seconds", validation.elapsed().toMillis() / 1000.0);
-    validation.exhausted().ifPresent(budget -> node.put("budget", budget));
-    run.found().order().ifPresent(order -> node.put("order", TextFormats.word(order)));
-    validation.stopped().ifPresent(stop -> stopped(node, stop));
-    run.causes().ifPresent(found -> node.set("causes", CauseJson.of(found, ActionCall::toString)));
-    validation.furthest().ifPresent(stop -> stopped(node.putObject("furthest"), stop));
-    Optional<SpecState> shown = validation.stopped().flatMap(Validation.Stop::nearest);
+            .put("line", run.header().line())
+            .put("verdict", TextFormats.word(run.verdict()))
+            .put("matched", run.matched())
+            .put("states", search.stateCount())
+            .put("peakStates", search.peakStates())
+            .put("examined", search.examined())
+            .put("seconds", search.elapsed().toMillis() / 1000.0);
+    run.whyInconclusive().ifPresent(budget -> node.put("budget", budget));
+    run.order().ifPresent(order -> node.put("order", TextFormats.word(order)));
+    run.stopped().ifPresent(stop -> stopped(node, stop));
+    causes.ifPresent(found -> node.set("causes", CauseJson.of(found, ActionCall::toString)));
+    run.furthest().ifPresent(stop -> stopped(node.putObject("furthest"), stop));
+    Optional<SpecState> shown = run.stopped().flatMap(Validation.Stop::nearest);
     shown
-        .or(() -> validation.states().stream().findFirst())
+        .or(() -> search.states().stream().findFirst())
         .ifPresent(state -> node.set("state", state(state)));
     run.assessment().warningTexts().forEach(node.putArray("warnings")::add);
     return node;

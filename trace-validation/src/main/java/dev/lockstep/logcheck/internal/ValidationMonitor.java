@@ -1,5 +1,6 @@
 package dev.lockstep.logcheck.internal;
 
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ public interface ValidationMonitor {
   default void logStarted(String log) {}
 
   /** Called when a run has its verdict. */
-  default void runEnded(String log, RunResult run) {}
+  default void runEnded(String log, ValidatedRun run) {}
 
   /** Called before that run is drawn for the report. */
   default void drawing() {}

@@ -7,10 +7,12 @@ import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
+import dev.lockstep.evidence.Causes;
 import dev.lockstep.report.Report;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.internal.ValidationReason;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +40,18 @@ public final class ValidationResult implements Result {
   }
 
   /** Returns the runs of all logs. */
-  public List<RunResult> runs() {
+  public List<ValidatedRun> runs() {
     return logs.stream().flatMap(log -> log.runs().stream()).toList();
   }
 
   /** Returns the lines below the verdict of a run, without colours or indentation. */
-  public List<String> explanation(RunResult run) {
-    String text = ValidationText.plain("", run, request.specs().stepNames());
+  public List<String> explanation(ValidatedRun run) {
+    Optional<Causes> causes =
+        logs.stream()
+            .filter(log -> log.runs().contains(run))
+            .flatMap(log -> log.causesOf(run).stream())
+            .findFirst();
+    String text = ValidationText.plain("", run, causes, request.specs().stepNames());
     return text.lines().skip(1).map(line -> line.replaceFirst("^  ", "")).toList();
   }
 

@@ -7,6 +7,7 @@ import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.diagram.StepNames;
+import dev.lockstep.evidence.Causes;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.SpecException;
@@ -22,6 +23,8 @@ import dev.lockstep.trace.internal.syntax.NotJsonException;
 import dev.lockstep.validation.Advice;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.run.SearchSummary;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,21 +73,23 @@ public final class ValidationText {
   }
 
   /** Returns the text about one run and the causes of its violation, without colours. */
-  public static String plain(String log, RunResult run, StepNames names) {
+  public static String plain(
+      String log, ValidatedRun run, Optional<Causes> causes, StepNames names) {
     List<String> lines = new ArrayList<>();
     new ValidationText(TextStyle.PLAIN, Integer.MAX_VALUE, names, lines::add, lines::add)
-        .print(log, run);
+        .print(log, run, causes);
     return String.join("\n", lines);
   }
 
   /** Prints one log. */
   public void print(LogResult report) {
-    for (RunResult run : report.runs()) {
+    for (ValidatedRun run : report.runs()) {
       print(
           report.runs().size() == 1 && run.number() == 1
               ? report.name()
               : report.name() + ", run " + run.number(),
-          run);
+          run,
+          report.causesOf(run));
     }
     report.errors().forEach(error -> printError(report, error));
   }
@@ -130,23 +135,17 @@ public final class ValidationText {
   }
 
   /** Prints one run. */
-  public void print(String name, RunResult run) {
-    Validation validation = run.validation();
+  public void print(String name, ValidatedRun run, Optional<Causes> causes) {
+
     lines.accept(
-        name
-            + ": "
-            + Verdicts.text(style, validation.verdict())
-            + style.dim(" (" + figures(run) + ")"));
-    validation.exhausted().ifPresent(budget -> lines.accept("  " + budget));
-    boolean isWorded = validation.stopped().filter(stop -> isWorded(stop.reason())).isPresent();
+        name + ": " + Verdicts.text(style, run.verdict()) + style.dim(" (" + figures(run) + ")"));
+    run.whyInconclusive().ifPresent(budget -> lines.accept("  " + budget));
+    boolean isWorded = run.stopped().filter(stop -> isWorded(stop.reason())).isPresent();
     CauseText causeText = new CauseText(style, names, !isWorded);
     List<String> causeLines =
-        run.causes()
-            .map(found -> causeText.lines(found, run.found().order().isPresent()))
-            .orElse(List.of());
-    validation.stopped().ifPresent(stop -> print(stop, run, "", causeLines));
-    validation
-        .furthest()
+        causes.map(found -> causeText.lines(found, run.order().isPresent())).orElse(List.of());
+    run.stopped().ifPresent(stop -> print(stop, run, "", causeLines));
+    run.furthest()
         .ifPresent(
             stop -> print(stop, run, "Where the attempt that came furthest stops: ", List.of()));
     run.assessment()
@@ -154,22 +153,22 @@ public final class ValidationText {
         .forEach(warning -> lines.accept("  " + style.unsure("warning: ") + warning));
   }
 
-  private static String figures(RunResult run) {
-    Validation validation = run.validation();
-    return TextFormats.count(validation.matched(), "event")
-        + (validation.verdict() == Verdict.HOLDS ? ", " : " matched, ")
-        + run.found().order().map(order -> "ordered by " + order.words() + ", ").orElse("")
-        + TextFormats.duration(validation.elapsed());
+  private static String figures(ValidatedRun run) {
+
+    return TextFormats.count(run.matched(), "event")
+        + (run.verdict() == Verdict.HOLDS ? ", " : " matched, ")
+        + run.order().map(order -> "ordered by " + order.words() + ", ").orElse("")
+        + TextFormats.duration(run.search().elapsed());
   }
 
   private void print(
-      Validation.Stop stop, RunResult run, String introduction, List<String> causes) {
+      Validation.Stop stop, ValidatedRun run, String introduction, List<String> causes) {
     boolean initial = stop.reason() instanceof Reason.InitialStateImpossible;
     // Logs that are merged by the times of their calls keep the order AUTO, and have no prefix by
     // log.
     boolean namesFile =
         !stop.prefix().byLog().isEmpty()
-            || (!initial && run.found().order().equals(Optional.of(Order.AUTO)));
+            || (!initial && run.order().equals(Optional.of(Order.AUTO)));
     String start = "  " + introduction + locationPrefix(stop, namesFile);
     String sentence = sentence(stop.reason(), stop.event(), columns - start.length() - 1);
     String end = sentence.endsWith("?") ? "" : ".";
@@ -182,7 +181,7 @@ public final class ValidationText {
       printPrefix(stop.prefix());
     }
     if (!initial && !isWorded(stop.reason())) {
-      printState(stop, run.validation());
+      printState(stop, run.search());
       if (!(stop.reason() instanceof Reason.InvariantBroken)) {
         printAllowed(stop);
       }
@@ -324,11 +323,11 @@ public final class ValidationText {
     difference.notes().forEach(note -> lines.accept("      " + truncate(note)));
   }
 
-  private void printState(Validation.Stop stop, Validation validation) {
+  private void printState(Validation.Stop stop, SearchSummary search) {
     if (stop.nearest().isEmpty()) {
       return;
     }
-    long matched = validation.matched();
+    long matched = search.matched();
     if (stop.reason() instanceof Reason.InvariantBroken) {
       lines.accept("  After it the spec is in this state, or in one that breaks it as well:");
       printValues(stop.nearest().get());

@@ -7,7 +7,6 @@ import dev.lockstep.cluster.internal.store.RunFolder;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.HistoryVerdict;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
@@ -15,6 +14,7 @@ import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.internal.ValidationWarning;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -63,12 +63,9 @@ final class MessageCheck {
       return stopped(
           spec,
           report,
-          report.runs().stream()
-              .filter(run -> run.validation().verdict() == worst)
-              .findFirst()
-              .orElseThrow());
+          report.runs().stream().filter(run -> run.verdict() == worst).findFirst().orElseThrow());
     }
-    long steps = report.runs().stream().mapToLong(run -> run.validation().matched()).sum();
+    long steps = report.runs().stream().mapToLong(run -> run.matched()).sum();
     if (steps == 0) {
       return Judgement.of(HistoryVerdict.INCONCLUSIVE, "no message is a step of " + spec);
     }
@@ -83,7 +80,7 @@ final class MessageCheck {
   }
 
   /** Returns the explanation without the lines of the {@link #warnings}. */
-  private static List<String> details(ValidationResult report, RunResult run) {
+  private static List<String> details(ValidationResult report, ValidatedRun run) {
     List<Diagnostic> all = run.assessment().warnings();
     List<String> lines = report.explanation(run);
     // The explanation ends with one line for each warning.
@@ -94,22 +91,19 @@ final class MessageCheck {
         .toList();
   }
 
-  private static List<Diagnostic> warnings(RunResult run) {
+  private static List<Diagnostic> warnings(ValidatedRun run) {
     return run.assessment().warnings().stream()
         .filter(warning -> !UNAVOIDABLE_WARNINGS.contains(warning.code()))
         .toList();
   }
 
-  private static Judgement stopped(String spec, ValidationResult report, RunResult run) {
+  private static Judgement stopped(String spec, ValidationResult report, ValidatedRun run) {
     List<String> details = details(report, run);
-    Optional<Validation.Stop> stop = run.validation().stopped();
-    if (run.validation().verdict() != Verdict.VIOLATED || stop.isEmpty()) {
+    Optional<Validation.Stop> stop = run.stopped();
+    if (run.verdict() != Verdict.VIOLATED || stop.isEmpty()) {
       return new Judgement(
           HistoryVerdict.INCONCLUSIVE,
-          "only "
-              + TextFormats.count(run.validation().matched(), "event")
-              + " could be checked against "
-              + spec,
+          "only " + TextFormats.count(run.matched(), "event") + " could be checked against " + spec,
           details,
           List.of(),
           warnings(run));

@@ -17,7 +17,6 @@ import dev.lockstep.evidence.Shrunk;
 import dev.lockstep.evidence.StateSpace;
 import dev.lockstep.logcheck.internal.LogResult;
 import dev.lockstep.logcheck.internal.LogValidation;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
@@ -27,6 +26,7 @@ import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceWriter;
 import dev.lockstep.trace.WholeFile;
 import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -175,7 +175,7 @@ final class AnalysisOptions {
     CorruptionReport[] all = {CorruptionReport.NONE};
     try (ProgressLine progress = output.progress()) {
       for (LogResult done : logs) {
-        List<RunResult> runs = done.runs();
+        List<ValidatedRun> runs = done.runs();
         if (done.error().isPresent()) {
           continue;
         }
@@ -184,7 +184,7 @@ final class AnalysisOptions {
             done.name(),
             (number, spec, header, events, gap) -> {
               output.phases().begin("a run was corrupted");
-              if (runs.get(number - 1).found().validation().verdict() == Verdict.HOLDS) {
+              if (runs.get(number - 1).lenientVerdict() == Verdict.HOLDS) {
                 progress.show("corrupting " + done.name() + ", run " + number);
                 all[0] = all[0].and(new Corruption(spec, options, plan).corrupt(header, events));
               }
@@ -213,7 +213,7 @@ final class AnalysisOptions {
           done.name(),
           (number, spec, header, events, gap) -> {
             output.phases().begin("the run was shrunk");
-            Verdict verdict = done.runs().get(number - 1).found().validation().verdict();
+            Verdict verdict = done.runs().get(number - 1).lenientVerdict();
             if (verdict == Verdict.VIOLATED && found.isEmpty()) {
               Shrinker shrinker =
                   new Shrinker(

@@ -5,13 +5,14 @@ import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.evidence.Slicer;
 import dev.lockstep.logcheck.internal.LogResult;
 import dev.lockstep.logcheck.internal.LogValidation;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.sessions.Requirements;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.internal.run.ReleasedResults;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +48,8 @@ final class SliceOption {
       output.line("");
     }
     for (LogResult log : logs) {
-      for (RunResult run : log.runs()) {
-        if (run.validation().stopped().isEmpty()) {
+      for (ValidatedRun run : log.runs()) {
+        if (run.stopped().isEmpty()) {
           continue;
         }
         output.phases().follow(Activity.READING);
@@ -87,7 +88,7 @@ final class SliceOption {
             Spec spec = request.specs().spec(run.header(), log);
             Requirements requirements = Requirements.of(spec);
             slicer
-                .slice(spec, run.validation())
+                .slice(spec, ReleasedResults.validation(run))
                 .map(
                     slice ->
                         new SliceText(slice, requirements, output, request.specs().stepNames()))

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.corpus.internal.ValidatedRun;
 import dev.lockstep.emit.CannotEmitException;
 import dev.lockstep.emit.CrossCheck;
 import dev.lockstep.emit.Emitter;
@@ -21,7 +20,7 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.Reason;
-import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,8 +74,8 @@ final class TlcAnalysis {
           request,
           log,
           (number, spec, header, events, gap) -> {
-            ValidatedRun run = done.runs().get(number - 1).found();
-            if (gap.isEmpty() || run.validation().verdict() == Verdict.VIOLATED) {
+            ValidatedRun run = done.runs().get(number - 1);
+            if (gap.isEmpty() || run.verdict() == Verdict.VIOLATED) {
               analyseRun(run, log, spec, header, events);
             } else {
               // TLC would accept the events before the gap as if they were the whole run.
@@ -120,19 +119,18 @@ final class TlcAnalysis {
       }
       CrossCheck.Result result =
           new CrossCheck(emitter, request.search().maxTime())
-              .check(header, searchedEvents(run.validation(), events), directory);
+              .check(header, searchedEvents(run, events), directory);
       Optional<String> doubt =
           isDraft && result.verdict() != Verdict.INCONCLUSIVE
               ? Optional.of("the mapping still marks guesses")
-              : whyNoViolation(result, run.validation(), spec, events);
-      compare(
-          name, run.validation(), doubt.map(reason -> inconclusive(result, reason)).orElse(result));
+              : whyNoViolation(result, run, spec, events);
+      compare(name, run, doubt.map(reason -> inconclusive(result, reason)).orElse(result));
     } catch (CannotEmitException e) {
       throw new TraceException(log, header.line(), 0, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private void compare(String name, Validation ours, CrossCheck.Result theirs) {
+  private void compare(String name, ValidatedRun ours, CrossCheck.Result theirs) {
     boolean decided =
         ours.verdict() != Verdict.INCONCLUSIVE && theirs.verdict() != Verdict.INCONCLUSIVE;
     // TLC only decides whether the run is a behaviour, and a run that breaks an invariant is one.
@@ -172,7 +170,7 @@ final class TlcAnalysis {
    * the spec without latitude, and treats {@code Supported} as an ordinary guard.
    */
   private static Optional<String> whyNoViolation(
-      CrossCheck.Result theirs, Validation ours, Spec spec, List<TraceEvent> events) {
+      CrossCheck.Result theirs, ValidatedRun ours, Spec spec, List<TraceEvent> events) {
     if (theirs.verdict() != Verdict.VIOLATED) {
       return Optional.empty();
     }
@@ -198,7 +196,7 @@ final class TlcAnalysis {
   }
 
   /** Describes TLC's verdict, which does not contradict {@code ours}. */
-  private static String describe(Validation ours, Verdict theirs) {
+  private static String describe(ValidatedRun ours, Verdict theirs) {
     if (theirs == Verdict.INCONCLUSIVE) {
       return "came to no verdict";
     }
@@ -212,13 +210,13 @@ final class TlcAnalysis {
   /**
    * Returns the events that Lockstep's search has examined. It may stop after a broken invariant.
    */
-  private static List<TraceEvent> searchedEvents(Validation ours, List<TraceEvent> events) {
+  private static List<TraceEvent> searchedEvents(ValidatedRun ours, List<TraceEvent> events) {
     return breaksInvariant(ours) && ours.matched() > 0
         ? events.subList(0, Math.toIntExact(ours.matched()))
         : events;
   }
 
-  private static boolean breaksInvariant(Validation ours) {
+  private static boolean breaksInvariant(ValidatedRun ours) {
     return ours.stopped()
         .filter(stop -> stop.reason() instanceof Reason.InvariantBroken)
         .isPresent();

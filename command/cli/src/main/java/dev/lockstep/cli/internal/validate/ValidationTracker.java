@@ -6,21 +6,19 @@ import dev.lockstep.cli.internal.output.PhaseTracker;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.corpus.internal.ValidatedRun;
 import dev.lockstep.logcheck.internal.LogResult;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationJson;
 import dev.lockstep.logcheck.internal.ValidationMonitor;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
-import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.TraceHeader;
-import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.internal.ValidationReason;
-import dev.lockstep.validation.internal.ValidationWarning;
+import dev.lockstep.validation.internal.run.SearchSummary;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +38,7 @@ import java.util.function.Consumer;
  */
 final class ValidationTracker implements ValidationMonitor, AutoCloseable {
 
-  private record LogInProgress(Activity activity, List<RunResult> runs) {}
+  private record LogInProgress(Activity activity, List<ValidatedRun> runs) {}
 
   private final List<String> names;
   private final CommandOutput output;
@@ -73,7 +71,7 @@ final class ValidationTracker implements ValidationMonitor, AutoCloseable {
   }
 
   @Override
-  public void runEnded(String log, RunResult run) {
+  public void runEnded(String log, ValidatedRun run) {
     Optional.ofNullable(inProgress.get(log)).ifPresent(started -> started.runs().add(run));
     Activity.update(Activity::clearResults);
   }
@@ -185,56 +183,36 @@ final class ValidationTracker implements ValidationMonitor, AutoCloseable {
       return report;
     }
     if (log == null) {
-      Validation none = inconclusive(cause + " before this log was read", 0, Duration.ZERO);
-      return new LogResult(
-          name, List.of(unfinished(1, noHeader(), none, Optional.empty())), Optional.empty());
+      ValidatedRun none = interrupted(cause + " before this log was read", 0, Duration.ZERO);
+      return new LogResult(name, List.of(none), Optional.empty());
     }
     Activity activity = log.activity();
-    Optional<Validation> unexplained = activity.provisional(Validation.class);
-    List<RunResult> runs = new ArrayList<>(log.runs());
-    runs.add(
-        unfinished(
-            runs.size() + 1,
-            activity.provisional(TraceHeader.class).orElseGet(ValidationTracker::noHeader),
-            unexplained.orElseGet(
+    ValidatedRun unfinished =
+        activity
+            .provisional(ValidatedRun.class)
+            .orElseGet(
                 () ->
-                    inconclusive(
+                    interrupted(
                         cause + " while " + activity.phase(),
                         activity.count(),
-                        activity.elapsed())),
-            unexplained.flatMap(found -> activity.provisional(Assessment.class))));
+                        activity.elapsed()));
+    TraceHeader header =
+        activity.provisional(TraceHeader.class).orElseGet(ValidationTracker::noHeader);
+    List<ValidatedRun> runs = new ArrayList<>(log.runs());
+    runs.add(unfinished.at(runs.size() + 1, header, Optional.empty()));
     return new LogResult(name, runs, Optional.empty());
-  }
-
-  private static RunResult unfinished(
-      int number, TraceHeader header, Validation found, Optional<Assessment> assessed) {
-    Assessment assessment =
-        assessed.orElseGet(
-            () ->
-                new Assessment(
-                    Verdicts.outcomeOf(found.verdict()),
-                    found.exhausted().map(ValidationReason.INTERRUPTED::with),
-                    found.warnings().stream().map(ValidationWarning.SEARCH::with).toList()));
-    return new RunResult(
-        new ValidatedRun(number, header, found, assessment, Optional.empty()), /* strict= */ false);
   }
 
   static TraceHeader noHeader() {
     return TraceHeader.of("", new TreeMap<>());
   }
 
-  private static Validation inconclusive(String why, long matched, Duration elapsed) {
-    return new Validation(
-        Verdict.INCONCLUSIVE,
-        matched,
+  private static ValidatedRun interrupted(String why, long matched, Duration elapsed) {
+    return ValidatedRun.of(
+        noHeader(),
+        new Assessment(
+            Outcome.INCONCLUSIVE, Optional.of(ValidationReason.INTERRUPTED.with(why)), List.of()),
         Optional.empty(),
-        Optional.empty(),
-        Optional.of(why),
-        List.of(),
-        0,
-        0,
-        0,
-        List.of(),
-        elapsed);
+        new SearchSummary(matched, List.of(), 0, 0, 0, elapsed));
   }
 }

@@ -8,10 +8,10 @@ import dev.lockstep.cli.internal.output.JUnitXml.Problem;
 import dev.lockstep.cli.internal.output.JUnitXml.Suite;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.logcheck.internal.LogResult;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,8 +37,8 @@ final class ValidationXml {
   private static Suite suite(LogResult log, StepNames names) {
     List<Case> cases = new ArrayList<>();
     Duration all = Duration.ZERO;
-    for (RunResult run : log.runs()) {
-      Duration time = run.validation().elapsed();
+    for (ValidatedRun run : log.runs()) {
+      Duration time = run.search().elapsed();
       all = all.plus(time);
       cases.add(
           new Case(
@@ -56,15 +56,14 @@ final class ValidationXml {
     return new Suite(log.name(), Optional.of(all), cases);
   }
 
-  private static Optional<Problem> problem(LogResult log, RunResult run, StepNames names) {
-    Validation found = run.validation();
-    if (found.stopped().isEmpty()) {
-      return found
-          .exhausted()
+  private static Optional<Problem> problem(LogResult log, ValidatedRun run, StepNames names) {
+
+    if (run.stopped().isEmpty()) {
+      return run.whyInconclusive()
           .map(why -> new Problem(Verdict.INCONCLUSIVE, "inconclusive", why, ""));
     }
-    Validation.Stop stop = found.stopped().get();
-    String text = ValidationText.plain(log.name(), new RunResult(run.found(), run.strict()), names);
+    Validation.Stop stop = run.stopped().get();
+    String text = ValidationText.plain(log.name(), run, Optional.empty(), names);
     return Optional.of(
         new Problem(Verdict.VIOLATED, stop.reason().kind(), stop.reason().sentence(), text));
   }

@@ -10,13 +10,13 @@ import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.logcheck.internal.InputFormat;
 import dev.lockstep.logcheck.internal.LogWatch;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.logcheck.internal.ValidationText;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -161,11 +161,12 @@ public final class WatchCommand implements Callable<Integer> {
       }
 
       @Override
-      public void runEnded(RunResult run) {
-        output.phases().recordVerdict(run.validation().verdict());
+      public void runEnded(ValidatedRun run) {
+        output.phases().recordVerdict(run.verdict());
         if (!output.isJson()) {
           progress.clear();
-          text.print(run.number() == 1 ? name : name + ", run " + run.number(), run);
+          text.print(
+              run.number() == 1 ? name : name + ", run " + run.number(), run, Optional.empty());
         }
       }
     };

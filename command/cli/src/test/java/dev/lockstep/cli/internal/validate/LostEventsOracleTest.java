@@ -8,7 +8,6 @@ import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.LogWatch;
-import dev.lockstep.logcheck.internal.RunResult;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.mapping.Mapping;
@@ -17,6 +16,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceReader;
 import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -213,7 +213,7 @@ final class LostEventsOracleTest {
     public void waiting() {}
 
     @Override
-    public void runEnded(RunResult run) {}
+    public void runEnded(ValidatedRun run) {}
   }
 
   /** The shortest input for each kind of difference. */

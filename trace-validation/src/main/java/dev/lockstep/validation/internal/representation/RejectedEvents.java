@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.representation;
 
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.TraceEvent;
@@ -14,21 +14,21 @@ import java.util.Set;
  * is full, because most are soon taken in another state, which shows that their representation is
  * right. This class is not thread-safe.
  */
-final class RejectedEvents {
+public final class RejectedEvents {
 
   private static final int MAX_EVENTS = 1024;
   private static final int MAX_STATES = 32_768;
 
-  final RepresentationCheck check;
+  public final RepresentationCheck check;
   private final IdentityHashMap<TraceEvent, Set<SpecState>> states = new IdentityHashMap<>();
   private final Set<TraceEvent> taken = Collections.newSetFromMap(new IdentityHashMap<>());
   private int stateCount;
 
-  RejectedEvents(RepresentationCheck check) {
+  public RejectedEvents(RepresentationCheck check) {
     this.check = check;
   }
 
-  void add(TraceEvent event, SpecState state, boolean isTaken) {
+  public void add(TraceEvent event, SpecState state, boolean isTaken) {
     if (isTaken) {
       if (taken.size() == MAX_EVENTS) {
         taken.clear();
@@ -44,7 +44,7 @@ final class RejectedEvents {
   }
 
   /** Checks the buffered events, and forgets them. */
-  void flush() {
+  public void flush() {
     states.entrySet().stream()
         .sorted(Comparator.comparingInt(entry -> entry.getKey().line()))
         .forEach(entry -> check.examine(entry.getKey(), entry.getValue()));

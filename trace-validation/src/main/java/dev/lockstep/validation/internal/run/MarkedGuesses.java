@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.run;
 
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.Verdict;
@@ -16,7 +16,7 @@ final class MarkedGuesses {
 
   private MarkedGuesses() {}
 
-  static Optional<Diagnostic> reason(Validation found, List<? extends GuessingSource> sources) {
+  static Optional<Diagnostic> reason(ValidatedRun found, List<? extends GuessingSource> sources) {
     List<Integer> lines =
         sources.stream().flatMap(source -> source.markedLines().stream()).distinct().toList();
     if (lines.isEmpty()) {

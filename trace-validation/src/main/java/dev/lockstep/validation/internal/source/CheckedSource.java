@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.source;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.DerivedSource;
@@ -27,7 +27,7 @@ import java.util.TreeSet;
  * A source of events that checks that every logged variable exists in the spec. It also records
  * which variables appear in the log, and whether any event gives the name of its action.
  */
-final class CheckedSource extends DerivedSource implements ReportsOmissions {
+public final class CheckedSource extends DerivedSource implements ReportsOmissions {
 
   private final Spec spec;
   private final EventLineIndex lines;
@@ -38,7 +38,7 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
   private Optional<CallOrder> calls = Optional.empty();
   private Optional<TraceException> readFailure = Optional.empty();
 
-  CheckedSource(TraceSource source, Spec spec, EventLineIndex lines) {
+  public CheckedSource(TraceSource source, Spec spec, EventLineIndex lines) {
     super(source);
     this.lines = lines;
     this.spec = spec;
@@ -46,7 +46,7 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
   }
 
   /** Returns the order of the calls in {@code logs}, and attaches it to the first of them. */
-  static CallOrder attachCallOrder(List<CheckedSource> logs) {
+  public static CallOrder attachCallOrder(List<CheckedSource> logs) {
     CallOrder order =
         new CallOrder(
             logs,
@@ -62,7 +62,7 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
   }
 
   /** Checks the variables of a header. */
-  void check(TraceHeader header) throws TraceException {
+  public void check(TraceHeader header) throws TraceException {
     check(header.line(), header.state().keySet());
     // Start values are assumed and not compared, so they do not count as observed.
     for (Place place : header.start().keySet()) {
@@ -115,7 +115,7 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
   }
 
   /** Returns the error that ended the reading of the run before its last line, if any. */
-  Optional<TraceException> readFailure() {
+  public Optional<TraceException> readFailure() {
     return readFailure;
   }
 
@@ -140,12 +140,12 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
   }
 
   /** Returns the variables that were observed. */
-  SortedSet<String> observed() {
+  public SortedSet<String> observed() {
     return observed;
   }
 
   /** Returns whether any event named its action. */
-  boolean hasNamedAction() {
+  public boolean hasNamedAction() {
     return hasNamedAction;
   }
 
@@ -178,7 +178,7 @@ final class CheckedSource extends DerivedSource implements ReportsOmissions {
    * Reads on until an event names its action. If none does, returns the source's explanation for
    * that.
    */
-  Optional<String> whyAllNameless() throws TraceException {
+  public Optional<String> whyAllNameless() throws TraceException {
     while (source.whyNameless().isPresent()) {
       if (read().isEmpty()) {
         return source.whyNameless();

@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.explanation;
 
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.search.Node;
@@ -10,6 +10,8 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.validation.Reason;
+import dev.lockstep.validation.internal.InstanceSampler;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Comparator;

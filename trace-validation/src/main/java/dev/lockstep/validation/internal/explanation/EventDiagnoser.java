@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.explanation;
 
 import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.EventFilter;
@@ -16,6 +16,9 @@ import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TiedSteps;
 import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.validation.Reason;
+import dev.lockstep.validation.internal.InstanceSampler;
+import dev.lockstep.validation.internal.source.EventLineIndex;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

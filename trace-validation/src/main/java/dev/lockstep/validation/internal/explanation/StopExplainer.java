@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.explanation;
 
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.observation.Observations;
@@ -20,7 +20,13 @@ import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.validation.Reason;
+import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.BreakingStep;
 import dev.lockstep.validation.internal.ValidationReason;
+import dev.lockstep.validation.internal.representation.RepresentationCheck;
+import dev.lockstep.validation.internal.source.EventLineIndex;
+import dev.lockstep.validation.internal.source.GapTracker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +41,7 @@ import java.util.SequencedMap;
  * Determines where and why a run stopped, and builds the {@link Validation.Stop}. An instance
  * serves one run.
  */
-final class StopExplainer {
+public final class StopExplainer {
 
   /**
    * The maximum number of states for which the furthest point of an inconclusive search is
@@ -59,7 +65,7 @@ final class StopExplainer {
   private boolean hasBegun;
 
   /** Creates the explainer for a run that starts now and may take {@code budget} in total. */
-  StopExplainer(
+  public StopExplainer(
       Spec spec,
       Observations observations,
       RepresentationCheck representations,
@@ -82,7 +88,7 @@ final class StopExplainer {
   }
 
   /** Returns the stop for a header whose values no initial state has. */
-  Validation.Stop initial(String file, TraceHeader header, List<SpecState> states)
+  public Validation.Stop initial(String file, TraceHeader header, List<SpecState> states)
       throws TraceException {
     representations.examine(
         TraceEvent.ANY
@@ -99,14 +105,14 @@ final class StopExplainer {
         Optional.empty(),
         List.of(),
         false,
-        Validation.Prefix.of(states.size()));
+        new Validation.Prefix(new LinkedHashMap<>(), states.size(), 0));
   }
 
   /**
    * Returns the stop at the furthest point that a search reached before its budget ran out, if no
    * event is possible there.
    */
-  Optional<Validation.Stop> furthest(Outcome outcome, Schedule schedule, List<String> logs)
+  public Optional<Validation.Stop> furthest(Outcome outcome, Schedule schedule, List<String> logs)
       throws TraceException, SpecException {
     boolean isBlocked =
         outcome.reached().size() <= MAX_FURTHEST_STATES
@@ -133,7 +139,7 @@ final class StopExplainer {
   }
 
   /** Returns the stop for a search in which no event can follow. */
-  Validation.Stop blocked(Outcome outcome, Schedule schedule, List<String> logs)
+  public Validation.Stop blocked(Outcome outcome, Schedule schedule, List<String> logs)
       throws TraceException, SpecException {
     Outcome.Reached shown = outcome.reached().getFirst();
     List<Schedule.Next> next = schedule.next(shown.cut());
@@ -171,8 +177,8 @@ final class StopExplainer {
    * Returns the stop for a search in which no event can follow, without asking the spec for the
    * reason.
    */
-  Optional<Validation.Stop> withoutReason(Outcome outcome, Schedule schedule, List<String> logs)
-      throws TraceException {
+  public Optional<Validation.Stop> withoutReason(
+      Outcome outcome, Schedule schedule, List<String> logs) throws TraceException {
     Outcome.Reached shown = outcome.reached().getFirst();
     TraceEvent event = schedule.next(shown.cut()).getFirst().event();
     return Optional.of(
@@ -275,7 +281,7 @@ final class StopExplainer {
    * Returns a message if the event is forbidden only by the bounds in a model's operator {@code
    * MC<X>}.
    */
-  static Optional<String> beyondBounds(Spec spec, Validation.Stop stop) {
+  public static Optional<String> beyondBounds(Spec spec, Validation.Stop stop) {
     if (!(stop.reason() instanceof Reason.NotEnabled step) || stop.nearest().isEmpty()) {
       return Optional.empty();
     }
@@ -297,7 +303,7 @@ final class StopExplainer {
   }
 
   /** Returns the spec's own message if the spec cannot judge an event that could come next. */
-  static Optional<String> unsupported(Reason reason) {
+  public static Optional<String> unsupported(Reason reason) {
     return reason instanceof Reason.OrderImpossible order
         ? order.blocked().stream().flatMap(next -> unsupported(next.reason()).stream()).findFirst()
         : EventLineIndex.wording(reason)
@@ -308,7 +314,7 @@ final class StopExplainer {
   /**
    * Returns a note that says which other states the examined nodes represent, or an empty string.
    */
-  static String note(List<Node> asked, List<String> exchangeable) {
+  public static String note(List<Node> asked, List<String> exchangeable) {
     List<String> notes = new ArrayList<>();
     if (asked.size() >= EventDiagnoser.MAX_STATES) {
       notes.add(
@@ -328,7 +334,7 @@ final class StopExplainer {
    * Returns the stop for a run in which every path violates an invariant. It shows the path with
    * the latest violation.
    */
-  Validation.Stop broken(Outcome outcome, Requirements requirements, List<String> logs) {
+  public Validation.Stop broken(Outcome outcome, Requirements requirements, List<String> logs) {
     Node last =
         outcome.nodes().stream()
             .max(Comparator.comparingLong(node -> node.broken().orElseThrow().number()))
@@ -342,10 +348,11 @@ final class StopExplainer {
     return new Validation.Stop(
         event,
         broken.number(),
-        Reason.InvariantBroken.of(
-            broken.number() == 0 ? Optional.empty() : Optional.of(event.steps().toString()),
-            broken.invariant(),
-            isProperty),
+        new Reason.InvariantBroken(
+            BreakingStep.text(
+                broken.number() == 0 ? Optional.empty() : Optional.of(event.steps().toString()),
+                isProperty),
+            broken.invariant()),
         Optional.of(broken.state()),
         Optional.of(last),
         List.of(),
@@ -358,7 +365,7 @@ final class StopExplainer {
    * Throws if an event that the search could not take differs from a step only in representation.
    * Returns a reason for an inconclusive verdict if that remains open.
    */
-  Optional<Diagnostic> checkRepresentation(Outcome outcome, GapTracker schedule)
+  public Optional<Diagnostic> checkRepresentation(Outcome outcome, GapTracker schedule)
       throws TraceException, SpecException {
     Map<TraceEvent, List<Node>> pending = new LinkedHashMap<>();
     if (outcome.ending() == Outcome.Ending.BLOCKED) {

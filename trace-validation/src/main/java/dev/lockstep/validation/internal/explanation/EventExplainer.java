@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.explanation;
 
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
@@ -16,6 +16,10 @@ import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.Explanation;
+import dev.lockstep.validation.Reason;
+import dev.lockstep.validation.internal.InstanceSampler;
+import dev.lockstep.validation.internal.source.EventLineIndex;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -27,7 +31,7 @@ import java.util.Set;
 /**
  * Explains which steps were possible at an event of a run, whether or not the event is accepted.
  */
-final class EventExplainer {
+public final class EventExplainer {
 
   private static final int MAX_FITS = 12;
 
@@ -37,7 +41,7 @@ final class EventExplainer {
   private final FalseGuardFinder guards;
   private final InstanceSampler samples;
 
-  EventExplainer(
+  public EventExplainer(
       Spec spec, Observations observations, SearchOptions options, EventLineIndex lines) {
     this.spec = spec;
     this.samples = new InstanceSampler(spec);
@@ -53,7 +57,7 @@ final class EventExplainer {
    * @return the explanations, or an empty list if the run does not get that far or a budget runs
    *     out
    */
-  List<Explanation> explain(long number, Schedule schedule, List<SpecState> starts)
+  public List<Explanation> explain(long number, Schedule schedule, List<SpecState> starts)
       throws TraceException, SpecException {
     Outcome outcome = search.upTo(number - 1, schedule, starts);
     if (outcome.ending() != Outcome.Ending.STOPPED) {

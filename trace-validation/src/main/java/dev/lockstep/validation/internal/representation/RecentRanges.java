@@ -1,11 +1,11 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.representation;
 
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Projection;
 import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.validation.RepresentationCheck.Reached;
+import dev.lockstep.validation.internal.representation.RepresentationCheck.Reached;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.IdentityHashMap;
@@ -20,7 +20,7 @@ import java.util.Set;
  * is also the exact range of another function. Such an event can therefore be taken as the wrong
  * step, and a later one is then rejected. This class is not thread-safe.
  */
-final class RecentRanges {
+public final class RecentRanges {
 
   private static final int MAX_EVENTS = 1024;
   private static final int MAX_STATES_PER_EVENT = 32;
@@ -30,7 +30,7 @@ final class RecentRanges {
   /** For each event that shows a range, states in which it was tried; for the others, none. */
   private final IdentityHashMap<TraceEvent, Set<SpecState>> sources = new IdentityHashMap<>();
 
-  void add(TraceEvent event, SpecState state) {
+  public void add(TraceEvent event, SpecState state) {
     boolean showsRange = showsRange(event);
     if (!showsRange && events.isEmpty()) {
       return;
@@ -50,7 +50,7 @@ final class RecentRanges {
   }
 
   /** Returns a sentence about a range whose other reading leads through all later events. */
-  Optional<String> doubt(RepresentationCheck check) {
+  public Optional<String> doubt(RepresentationCheck check) {
     Map<SpecState, String> others = Map.of();
     for (TraceEvent event : events) {
       Map<SpecState, String> next = new LinkedHashMap<>();

@@ -1,10 +1,12 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.run;
 
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.internal.guess.Doubt;
 import dev.lockstep.trace.internal.guess.GuessingSource;
+import dev.lockstep.validation.Reason;
+import dev.lockstep.validation.Validation;
 import dev.lockstep.validation.internal.ValidationReason;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ final class ReaderDoubts {
    * @param readsAhead whether the logs may have been read beyond the event at which the run stopped
    */
   static Optional<Diagnostic> reason(
-      Validation found, List<? extends TraceSource> sources, boolean readsAhead) {
+      ValidatedRun found, List<? extends TraceSource> sources, boolean readsAhead) {
     if (found.stopped().isEmpty()) {
       return Optional.empty();
     }
@@ -32,7 +34,7 @@ final class ReaderDoubts {
     boolean isMerged = sources.size() > 1;
     // A later event can rule out the behaviours that satisfy an invariant.
     boolean dependsOnLater =
-        stop.reason() instanceof Reason.InvariantBroken && found.peakStates() > 1;
+        stop.reason() instanceof Reason.InvariantBroken && found.search().peakStates() > 1;
     return sources.stream()
         .flatMap(source -> GuessingSource.doubtOf(source).stream())
         .filter(

@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.run;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.common.internal.result.Diagnostic;
@@ -8,6 +8,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
 import dev.lockstep.validation.internal.ValidationWarning;
+import dev.lockstep.validation.internal.source.CheckedSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

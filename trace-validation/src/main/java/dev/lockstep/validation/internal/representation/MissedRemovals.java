@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.representation;
 
 import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.internal.SpecSample;
@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * Removing an absent element changes nothing, so the removal agrees with a step that keeps the
  * element. An instance serves one run, and is not thread-safe.
  */
-final class MissedRemovals {
+public final class MissedRemovals {
 
   private final SpecSample sample;
   private final TolerantComparison comparison;
@@ -43,7 +43,7 @@ final class MissedRemovals {
   }
 
   /** Returns a sentence about the first such removal, if there was one. */
-  Optional<String> doubt() {
+  public Optional<String> doubt() {
     return doubt;
   }
 

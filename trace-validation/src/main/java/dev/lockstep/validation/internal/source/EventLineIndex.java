@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.source;
 
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
@@ -6,6 +6,7 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.validation.Reason;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * kept in the spec's state either, because states that are otherwise equal would then differ in
  * their line numbers. An instance serves one run.
  */
-final class EventLineIndex {
+public final class EventLineIndex {
 
   private static final int MAX_CALLS = 200_000;
   private static final long FNV_PRIME = 0x100000001B3L;
@@ -33,17 +34,17 @@ final class EventLineIndex {
   private final boolean importsWording;
   private final Deque<Call> calls = new ArrayDeque<>();
 
-  EventLineIndex(Spec spec) {
+  public EventLineIndex(Spec spec) {
     this.spec = spec;
     this.importsWording = spec.imports(GuardReason.MODULE);
   }
 
   /** Returns whether the spec can define its own error messages. If not, no lines are indexed. */
-  boolean importsWording() {
+  public boolean importsWording() {
     return importsWording;
   }
 
-  void add(TraceEvent event) {
+  public void add(TraceEvent event) {
     if (!importsWording) {
       return;
     }
@@ -64,7 +65,7 @@ final class EventLineIndex {
    * Returns {@code reason} with the placeholders {@code LineOf} and {@code ThisLine} replaced by
    * line numbers.
    */
-  Reason resolve(Reason reason, TraceEvent event) {
+  public Reason resolve(Reason reason, TraceEvent event) {
     if (!(reason instanceof Reason.NotEnabled step)) {
       return reason;
     }
@@ -90,7 +91,7 @@ final class EventLineIndex {
   }
 
   /** Returns the message that the spec defines for the first false guard of a reason, if any. */
-  static Optional<GuardReason> wording(Reason reason) {
+  public static Optional<GuardReason> wording(Reason reason) {
     return reason instanceof Reason.NotEnabled step
         ? step.conjuncts().stream().findFirst().flatMap(guard -> GuardReason.of(guard.conjunct()))
         : Optional.empty();

@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.representation;
 
 import dev.lockstep.observation.internal.TolerantComparison;
 import dev.lockstep.observation.internal.values.DeltaEvaluator;

@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.representation;
 
 import dev.lockstep.observation.internal.SpecSample;
 import dev.lockstep.observation.internal.SpecSample.SparseFunction;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Each event is therefore taken again with the entries filled in, and must have the same effect. An
  * instance serves one run, and is not thread-safe.
  */
-final class SparseStart {
+public final class SparseStart {
 
   private final Spec spec;
   private final SpecSample sample;
@@ -42,7 +42,7 @@ final class SparseStart {
   }
 
   /** Finds the missing keys in {@code start}, which has the start values of the header. */
-  void begin(TraceHeader header, SpecState start, boolean hasHiddenSteps) {
+  public void begin(TraceHeader header, SpecState start, boolean hasHiddenSteps) {
     for (String variable : header.start().keySet().stream().map(Place::variable).toList()) {
       sparse.computeIfAbsent(variable, name -> sample.sparseFunctions(name, start.get(name)));
     }
@@ -106,14 +106,14 @@ final class SparseStart {
   }
 
   /** Returns why the start values are bad input, if the run's result or the sample shows that. */
-  Optional<String> problem(boolean holds) {
+  public Optional<String> problem(boolean holds) {
     return sparseVariables.isEmpty() || (holds && !sample.isComplete())
         ? Optional.empty()
         : Optional.of(advice("the log may omit their default values"));
   }
 
   /** Returns why a run that holds may do so only because of the missing keys. */
-  Optional<String> doubt() {
+  public Optional<String> doubt() {
     return sparse.isEmpty() ? Optional.empty() : doubt;
   }
 

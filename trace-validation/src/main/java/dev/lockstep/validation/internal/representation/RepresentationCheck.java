@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.representation;
 
 import static dev.lockstep.observation.internal.TolerantComparison.Tolerance.ARRAYS_AS_MAPS;
 import static dev.lockstep.observation.internal.TolerantComparison.Tolerance.NOTATIONS;
@@ -33,6 +33,7 @@ import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.ValuePattern;
 import dev.lockstep.trace.internal.values.ValueParts;
+import dev.lockstep.validation.internal.InstanceSampler;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,15 +57,15 @@ import org.jspecify.annotations.Nullable;
  * fails, the event is wrong however it is read, and the violation stands. An instance serves one
  * run, and is not thread-safe.
  */
-final class RepresentationCheck {
+public final class RepresentationCheck {
 
   private static final int MAX_READINGS = 256;
 
   /** A state within an event, with the first difference of representation on the way to it. */
   record Reached(SpecState state, Optional<String> difference) {}
 
-  final MissedRemovals removals;
-  final SparseStart start;
+  public final MissedRemovals removals;
+  public final SparseStart start;
   private final SpecSample sample;
   private final Spec spec;
   private final Observations observations;
@@ -86,7 +87,7 @@ final class RepresentationCheck {
   private @Nullable TraceException firstDifference;
   private Optional<String> doubt = Optional.empty();
 
-  RepresentationCheck(Spec spec, Observations observations, List<SpecState> initialStates) {
+  public RepresentationCheck(Spec spec, Observations observations, List<SpecState> initialStates) {
     this.spec = spec;
     this.sample = new SpecSample(spec, initialStates, () -> SpecWords.strings(spec));
     this.defaults = new TolerantComparison(sample, NOTATIONS);
@@ -99,7 +100,7 @@ final class RepresentationCheck {
   }
 
   /** Notes if only a difference of representation prevents {@code event} in one of the states. */
-  void examine(TraceEvent event, Collection<SpecState> states) {
+  public void examine(TraceEvent event, Collection<SpecState> states) {
     if (firstDifference != null) {
       return;
     }
@@ -123,14 +124,14 @@ final class RepresentationCheck {
   }
 
   /** Examines an event that agrees with a step from {@code state}. */
-  void examineTaken(TraceEvent event, SpecState state) {
+  public void examineTaken(TraceEvent event, SpecState state) {
     sample.addRecent(state);
     removals.examine(event, state);
     start.examine(event, state, this);
   }
 
   /** Notes if another reading of an earlier range explains the events that follow it. */
-  void examine(RecentRanges ranges) {
+  public void examine(RecentRanges ranges) {
     if (firstDifference == null && doubt.isEmpty()) {
       doubt = ranges.doubt(this);
     }
@@ -156,7 +157,7 @@ final class RepresentationCheck {
   }
 
   /** Notes that {@code event} was not compared with all states or all instances of its action. */
-  void noteUntriedReadings(TraceEvent event) {
+  public void noteUntriedReadings(TraceEvent event) {
     if (doubt.isEmpty() && LooseComparison.hasPrintedValue(event, sample.strings())) {
       doubt =
           Optional.of(
@@ -166,7 +167,7 @@ final class RepresentationCheck {
   }
 
   /** Throws if a difference was found, and otherwise returns why one cannot be ruled out. */
-  Optional<String> conclude() throws TraceException {
+  public Optional<String> conclude() throws TraceException {
     if (firstDifference != null) {
       throw firstDifference;
     }

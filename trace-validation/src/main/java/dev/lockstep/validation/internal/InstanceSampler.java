@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal;
 
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.tlc.ActionCall;
@@ -18,7 +18,7 @@ import java.util.function.IntFunction;
  * Picks a sample of action instances (actions with their arguments) to try when a verdict is
  * explained. It is used if there are too many instances to try them all.
  */
-final class InstanceSampler {
+public final class InstanceSampler {
 
   /** The number of quantifier bindings in one state above which only a sample is tried. */
   private static final int MAX_BINDINGS = 100_000;
@@ -33,17 +33,17 @@ final class InstanceSampler {
 
   private final Spec spec;
 
-  InstanceSampler(Spec spec) {
+  public InstanceSampler(Spec spec) {
     this.spec = spec;
   }
 
   /** Returns whether {@code filter} selects too many instances, or infinitely many. */
-  boolean hasTooManyInstances(SpecState state, ActionFilter filter) throws SpecException {
+  public boolean hasTooManyInstances(SpecState state, ActionFilter filter) throws SpecException {
     return isCut(state, SamplingFilter.count(filter, MAX_BINDINGS));
   }
 
   /** Returns whether the filter leaves more instances than a sample has. */
-  boolean exceedsSample(SpecState state, ActionFilter filter) throws SpecException {
+  public boolean exceedsSample(SpecState state, ActionFilter filter) throws SpecException {
     return isCut(state, SamplingFilter.count(filter, SAMPLED_BINDINGS));
   }
 
@@ -51,7 +51,7 @@ final class InstanceSampler {
    * Returns a sample of steps, with some that are similar to the {@code logged} calls and some of
    * each action.
    */
-  List<SpecStep> steps(SpecState state, List<LoggedCall> logged) throws SpecException {
+  public List<SpecStep> steps(SpecState state, List<LoggedCall> logged) throws SpecException {
     List<SpecStep> steps = new ArrayList<>();
     for (LoggedCall call : logged) {
       steps.addAll(spec.successors(state, near(state, new EventFilter(call))));
@@ -61,7 +61,7 @@ final class InstanceSampler {
   }
 
   /** Explains the instances that match {@code call}, or a sample if there are too many. */
-  List<ActionExplanation> fitting(SpecState state, LoggedCall call) throws SpecException {
+  public List<ActionExplanation> fitting(SpecState state, LoggedCall call) throws SpecException {
     ActionFilter filter = new EventFilter(call);
     return spec.explain(
         state,
@@ -74,7 +74,7 @@ final class InstanceSampler {
    * Returns a sample of the instances of the call's action whose arguments are similar to the
    * call's.
    */
-  List<ActionCall> near(SpecState state, LoggedCall call) throws SpecException {
+  public List<ActionCall> near(SpecState state, LoggedCall call) throws SpecException {
     SamplingFilter sample = near(state, new EventFilter(call)).counting();
     spec.successors(state, sample);
     return sample.instances();

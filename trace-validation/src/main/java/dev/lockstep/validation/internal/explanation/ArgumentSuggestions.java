@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.explanation;
 
 import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.Patterns;

@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.explanation;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.observation.Observations;
@@ -8,6 +8,7 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.validation.Reason;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Optional;

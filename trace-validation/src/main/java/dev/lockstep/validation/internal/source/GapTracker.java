@@ -1,4 +1,4 @@
-package dev.lockstep.validation;
+package dev.lockstep.validation.internal.source;
 
 import dev.lockstep.search.Cut;
 import dev.lockstep.search.Outcome;
@@ -9,6 +9,9 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.validation.internal.representation.RecentRanges;
+import dev.lockstep.validation.internal.representation.RejectedEvents;
+import dev.lockstep.validation.internal.representation.RepresentationCheck;
 import java.util.List;
 import java.util.Map;
 
@@ -17,10 +20,10 @@ import java.util.Map;
  * log breaks off. The missing events may justify anything that the other logs show from there on,
  * so only a failure before that place is a violation. This class is not thread-safe.
  */
-final class GapTracker implements Schedule, ViolationListener {
+public final class GapTracker implements Schedule, ViolationListener {
 
-  final RejectedEvents rejections;
-  final RecentRanges ranges = new RecentRanges();
+  public final RejectedEvents rejections;
+  public final RecentRanges ranges = new RecentRanges();
   private final Schedule schedule;
   private final List<CheckedSource> sources;
   private final CallOrder calls;
@@ -31,7 +34,7 @@ final class GapTracker implements Schedule, ViolationListener {
   /** The number of events within which all behaviours break an invariant, or -1 if unknown. */
   private long violatedAfter = -1;
 
-  GapTracker(
+  public GapTracker(
       Schedule schedule, List<CheckedSource> sources, CallOrder calls, RepresentationCheck check) {
     this.rejections = new RejectedEvents(check);
     this.calls = calls;
@@ -40,12 +43,12 @@ final class GapTracker implements Schedule, ViolationListener {
   }
 
   /** Returns whether a missing event may come next after at most this many events. */
-  boolean hasGapWithin(long events) {
+  public boolean hasGapWithin(long events) {
     return firstGap < Long.MAX_VALUE && firstGap <= events;
   }
 
   /** Returns whether every behaviour breaks an invariant before any event is missing. */
-  boolean isViolatedBeforeGap(Outcome outcome) {
+  public boolean isViolatedBeforeGap(Outcome outcome) {
     return outcome.ending() != Outcome.Ending.EXHAUSTED
         && outcome.nodes().stream().allMatch(node -> node.broken().isPresent())
         && (violatedAfter < 0 ? outcome.matched() : violatedAfter) <= firstGap;

@@ -1,0 +1,140 @@
+package dev.lockstep.validation.internal.run;
+
+import dev.lockstep.causality.Order;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.search.Node;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.validation.Validation.Stop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of validating one run. Instances are immutable.
+ *
+ * @param number the position of the run in its log, counted from 1
+ * @param order the rule that orders the events, if they come from several logs
+ * @param assessment the verdict, its reason and the warnings
+ * @param headerWarnings the number of leading warnings that are about the header or the order. The
+ *     released results keep these apart from the others
+ * @param stop where the run stopped or, if it is inconclusive, where the most successful attempt
+ *     stopped
+ */
+public record ValidatedRun(
+    int number,
+    TraceHeader header,
+    Optional<Order> order,
+    Assessment assessment,
+    int headerWarnings,
+    Optional<Stop> stop,
+    SearchSummary search) {
+
+  /** Returns the result of the first run of a single log. */
+  public static ValidatedRun of(
+      TraceHeader header, Assessment assessment, Optional<Stop> stop, SearchSummary search) {
+    return new ValidatedRun(1, header, Optional.empty(), assessment, 0, stop, search);
+  }
+
+  /** Returns the verdict of the assessment. */
+  public Verdict verdict() {
+    return switch (assessment.outcome()) {
+      case HOLDS -> Verdict.HOLDS;
+      case VIOLATED -> Verdict.VIOLATED;
+      case INCONCLUSIVE -> Verdict.INCONCLUSIVE;
+    };
+  }
+
+  /** Returns the verdict that the run has unless the check is strict. */
+  public Verdict lenientVerdict() {
+    return assessment.hasReason(Assessment.Reason.STRICT) ? Verdict.HOLDS : verdict();
+  }
+
+  /** Returns the text of the reason why the run is inconclusive. */
+  public Optional<String> whyInconclusive() {
+    return assessment.reason().map(Diagnostic::text);
+  }
+
+  /** Returns the number of events that agree with some behaviour. */
+  public long matched() {
+    return search.matched();
+  }
+
+  /** Returns where and why the run stopped, if it is violated. */
+  public Optional<Stop> stopped() {
+    return verdict() == Verdict.VIOLATED ? stop : Optional.empty();
+  }
+
+  /** Returns where the most successful attempt stopped, if the run is inconclusive. */
+  public Optional<Stop> furthest() {
+    return verdict() == Verdict.VIOLATED ? Optional.empty() : stop;
+  }
+
+  /** Returns a copy with the position of the run in its logs. */
+  public ValidatedRun at(int number, TraceHeader header, Optional<Order> order) {
+    return new ValidatedRun(number, header, order, assessment, headerWarnings, stop, search);
+  }
+
+  /** Returns a copy with further warnings about the header or the order. */
+  public ValidatedRun withWarnings(Diagnostic.Code code, List<String> texts) {
+    List<Diagnostic> all = new ArrayList<>(assessment.warnings());
+    all.addAll(headerWarnings, texts.stream().map(code::with).toList());
+    Assessment warned = new Assessment(assessment.outcome(), assessment.reason(), all);
+    return new ValidatedRun(
+        number, header, order, warned, headerWarnings + texts.size(), stop, search);
+  }
+
+  /** Returns a copy without the search's warnings of one kind. */
+  public ValidatedRun withoutWarnings(Diagnostic.Code code) {
+    List<Diagnostic> kept =
+        assessment.warnings().stream().filter(warning -> !warning.is(code)).toList();
+    return with(new Assessment(assessment.outcome(), assessment.reason(), kept), stop, search);
+  }
+
+  /** Returns an inconclusive copy, or this run if it is already inconclusive. */
+  public ValidatedRun inconclusive(Diagnostic reason) {
+    return verdict() == Verdict.INCONCLUSIVE
+        ? this
+        : with(
+            new Assessment(Outcome.INCONCLUSIVE, Optional.of(reason), assessment.warnings()),
+            stop,
+            search);
+  }
+
+  ValidatedRun withDoubt(Optional<Diagnostic> doubt) {
+    return doubt.map(this::inconclusive).orElse(this);
+  }
+
+  /** Returns a violated copy with the stop and the figures of another validation of the run. */
+  public ValidatedRun violatedAs(ValidatedRun other) {
+    return with(Assessment.of(Outcome.VIOLATED, assessment.warnings()), other.stop, other.search);
+  }
+
+  /** Applies {@link Assessment#strict}. */
+  public ValidatedRun strict(boolean strict) {
+    return with(assessment.strict(strict), stop, search);
+  }
+
+  /** Returns a copy without the paths to the states, which would keep a long run in memory. */
+  public ValidatedRun withoutPaths() {
+    return with(assessment, stop.map(ValidatedRun::withoutPath), search.withoutPaths());
+  }
+
+  private static Stop withoutPath(Stop stop) {
+    return new Stop(
+        stop.event(),
+        stop.number(),
+        stop.reason(),
+        stop.nearest(),
+        stop.path().map(Node::withoutPath),
+        stop.allowed(),
+        stop.moreAllowed(),
+        stop.prefix());
+  }
+
+  private ValidatedRun with(Assessment assessment, Optional<Stop> stop, SearchSummary search) {
+    return new ValidatedRun(number, header, order, assessment, headerWarnings, stop, search);
+  }
+}
