@@ -17,6 +17,8 @@ public enum HistoryCode implements Diagnostic.Code {
   LOG_WARNING,
   /** The values of a violated history may be pairs of a key and a value. */
   PAIRED_VALUES,
+  /** An operation that was logged as failed would explain the violation if it had taken effect. */
+  FAILED_OPERATION,
   /** The history cannot reveal every write cycle that the isolation level forbids. */
   HIDDEN_WRITE_CYCLES,
   /** The configuration of a spec asks for a check that a history check does not make. */

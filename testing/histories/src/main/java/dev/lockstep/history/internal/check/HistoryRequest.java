@@ -48,7 +48,7 @@ public final class HistoryRequest {
         throws HistoryException, InterruptedException;
   }
 
-  private interface Check {
+  interface Check {
     HistoryReport apply(History history, Budget budget, int threads)
         throws HistoryException, InterruptedException;
   }
@@ -150,7 +150,9 @@ public final class HistoryRequest {
    */
   public HistoryResult check(History history, List<Fault> faults, long startedNanos)
       throws HistoryException, InterruptedException {
+    long checkStartedNanos = System.nanoTime();
     HistoryReport report = check.apply(history, budget, threads);
+    Duration checkTime = Duration.ofNanos(System.nanoTime() - checkStartedNanos);
     Assessment found = report.assessment();
     List<Diagnostic> all = new ArrayList<>(warnings);
     all.addAll(found.warnings());
@@ -161,6 +163,9 @@ public final class HistoryRequest {
       all.add(
           HistoryCode.PAIRED_VALUES.with(
               "all values are pairs. If they mean [key value], " + PairedValues.ADVICE));
+    }
+    if (found.outcome() == Outcome.VIOLATED) {
+      new FailedOperationSearch(check, history, report, checkTime).run().ifPresent(all::add);
     }
     return new HistoryResult(
         history,

@@ -5,6 +5,7 @@ import static dev.lockstep.common.internal.result.Outcome.INCONCLUSIVE;
 import static dev.lockstep.common.internal.result.Outcome.VIOLATED;
 import static dev.lockstep.history.TestHistories.readText;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
@@ -39,8 +40,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gives doubtful logs to a request and to the released checker, for every kind of model. */
@@ -341,6 +344,78 @@ class HistoryRequestTest {
 
     assertThat(REGISTER.check(readText(call(0, "read;nil;" + value, 1, 2))).text())
         .contains("violated");
+  }
+
+  /** Returns the two events of an operation that is logged as failed. */
+  private static String failed(int process, String operation, int begin) {
+    return call(process, operation, begin, begin + 1).replace(":ok", ":fail");
+  }
+
+  static List<Arguments> effects() {
+    return List.of(
+        arguments(object(Model.REGISTER, "write;7;7", "read;nil;7"), "write of 7"),
+        arguments(object(Model.CAS_REGISTER, "cas;[nil 7];nil", "read;nil;7"), "cas of [nil 7]"),
+        arguments(object(Model.KEY_VALUE, "put;7;7", "get;nil;7"), "put of 7"),
+        arguments(object(Model.QUEUE, "enqueue;7;7", "dequeue;nil;7"), "enqueue of 7"),
+        arguments(object(Model.STACK, "push;7;7", "pop;nil;7"), "push of 7"),
+        arguments(object(Model.SET, "add;7;7", "contains;7;true"), "add of 7"),
+        arguments(workload(WorkloadChecker.counter(), "add;7;7", "read;nil;7"), "add of 7"),
+        arguments(workload(WorkloadChecker.eventualSet(), "add;7;7", "read;nil;[7]"), "add of 7"),
+        arguments(
+            new Subject(
+                TRANSACTIONS.get(1).update(),
+                "txn;[[:r x nil]];[[:r x [1]]]",
+                TRANSACTIONS.get(1).request(),
+                TRANSACTIONS.get(1).released()),
+            "txn of"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("effects")
+  void a_violation_names_the_failed_operation_that_would_explain_it(Subject model, String name)
+      throws Exception {
+    String log = failed(0, model.update(), 1) + call(1, model.observation(), 3, 4);
+
+    Assessment found = model.check(readText(log)).assessment();
+
+    assertThat(found.outcome()).isEqualTo(VIOLATED);
+    assertThat(found.warningTexts())
+        .anySatisfy(
+            text ->
+                assertThat(text)
+                    .contains("the failed " + name, "(lines 1 and 2)", "logged as \"info\""));
+  }
+
+  @Test
+  void only_the_failed_operations_that_matter_are_named() throws Exception {
+    StringBuilder log = new StringBuilder();
+    for (int value = 1; value <= 40; value++) {
+      log.append(failed(0, "write;%1$d;%1$d".formatted(value), 2 * value));
+    }
+    String laterViolation = call(1, "read;nil;99", 110, 111);
+
+    assertThat(
+            REGISTER
+                .check(readText(log + call(1, "read;nil;13", 100, 101) + laterViolation))
+                .assessment()
+                .warningTexts())
+        .singleElement()
+        .asString()
+        .startsWith("the failed write of 13 by process 0");
+    assertThat(REGISTER.check(readText(log + laterViolation)).assessment().warnings()).isEmpty();
+  }
+
+  @Test
+  void failed_operations_may_explain_a_violation_only_together() throws Exception {
+    String log =
+        failed(0, "add;1;1", 1)
+            + failed(0, "add;2;2", 3)
+            + failed(0, "add;4;4", 5)
+            + call(1, "read;nil;5", 7, 8);
+
+    assertThat(PN_COUNTER.check(readText(log)).assessment().warningTexts())
+        .anySatisfy(
+            text -> assertThat(text).contains("add of 1", "add of 4").doesNotContain("add of 2"));
   }
 
   @Test
