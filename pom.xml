@@ -85,6 +85,9 @@
     <z3.version>4.14.1</z3.version>
     <asm.version>9.9.1</asm.version>
     <jackson.version>2.22.4</jackson.version>
+    <!-- The tests also run the kit beside these two old versions. Do not update them. -->
+    <asm.old.version>5.0.4</asm.old.version>
+    <jackson.oldest.version>2.13.0</jackson.oldest.version>
     <edn.version>0.7.1</edn.version>
     <picocli.version>4.7.7</picocli.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -578,6 +581,51 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <!--
+            Copies ASM into a module's jar, as the package that the module names in asm.package. Users' class paths often have an
+            ASM that is too old for their JDK (docs/dev/decisions/0003-dependencies.md).
+          -->
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+          <executions>
+            <execution>
+              <id>private-asm</id>
+              <goals>
+                <goal>shade</goal>
+              </goals>
+              <configuration>
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <artifactSet>
+                  <includes>
+                    <include>org.ow2.asm:*</include>
+                  </includes>
+                </artifactSet>
+                <filters>
+                  <filter>
+                    <artifact>org.ow2.asm:*</artifact>
+                    <includes>
+                      <include>org/objectweb/asm/**</include>
+                    </includes>
+                  </filter>
+                </filters>
+                <relocations>
+                  <relocation>
+                    <pattern>org.objectweb.asm</pattern>
+                    <shadedPattern>${asm.package}</shadedPattern>
+                  </relocation>
+                </relocations>
+                <transformers>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                    <resource>META-INF/LICENSE-ASM</resource>
+                    <file>${lockstep.root}/.mvn/LICENSE-ASM</file>
+                  </transformer>
+                </transformers>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <!-- Version 2.9 needs a newer Maven. -->
@@ -1116,6 +1164,12 @@ Run `mvn -q -N verify -Dformat`.</fail>
         <dependency>
           <groupId>net.jqwik</groupId>
           <artifactId>jqwik</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Only the jars have a private copy of ASM, and `mvn test` builds no jars. -->
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm-tree</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

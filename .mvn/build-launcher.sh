@@ -81,8 +81,8 @@ build() {
 
 # Copies the jars of the last build, and updates them with the changed files and those that may depend on the change. Maven
 # would compile their whole modules, and all modules that depend on these. This function fails, and so leaves the work to
-# Maven, if a file was added or deleted, or if too many files may be affected. It runs in a subshell, and uses relative
-# paths, which contain no spaces.
+# Maven, if a file was added or deleted, if too many files may be affected, or if one uses ASM. It runs in a subshell, and
+# uses relative paths, which contain no spaces.
 recompile_changed_files() (
   [ -f "$jar_dir/built" ] && [ "$(cat "$jar_dir/sources")" = "$(cat "$build_dir/new/sources")" ] || return 1
   cp -R "$jar_dir/lockstep-cli.jar" "$jar_dir/lib" "$build_dir/new" && cd "$root" || return 1
@@ -124,6 +124,8 @@ jar_of() {
 
 # Compiles source files into the new jars, and writes their declarations before and after that to two files.
 recompile() {
+  # Only Maven can redirect a class to the private copy of ASM.
+  ! grep -q '^import .*org\.objectweb\.' "$@" || return 1
   rm -rf "$work/classes"
   jdk_tool javac --release "$min_java_major" -g -parameters -encoding UTF-8 -proc:none -implicit:none -XDstringConcat=inline \
     -J-Duser.language=en -cp "$work/new/lockstep-cli.jar" -d "$work/classes" "$@" 2>"$work/errors" || return 1

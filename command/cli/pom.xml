@@ -54,6 +54,11 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
+    <dependency>
+      <!-- For the classes that build tla2tools.jar. -->
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+    </dependency>
     <!-- This comes last on the class path, so that other verbs do not search its jars for their classes. -->
     <dependency>
       <groupId>dev.lockstep</groupId>

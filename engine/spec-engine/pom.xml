@@ -18,6 +18,9 @@
   <properties>
     <lockstep.root>${project.basedir}/../..</lockstep.root>
     <module.name>dev.lockstep.spec.engine</module.name>
+    <asm.package>shaded.lockstep.engine.asm</asm.package>
+    <!-- The plugin that adds ASM needs a jar that does not have it yet. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <tests.jvms>2</tests.jvms>
   </properties>
 
@@ -41,10 +44,20 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -18,6 +18,9 @@
   <properties>
     <lockstep.root>${project.basedir}/../..</lockstep.root>
     <module.name>dev.lockstep.scheduler</module.name>
+    <asm.package>shaded.lockstep.scheduler.asm</asm.package>
+    <!-- The plugin that adds ASM needs a jar that does not have it yet. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <!-- All its packages are internal. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <javadoc.page>dev/architecture.md</javadoc.page>
@@ -28,10 +31,21 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-tree</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -6,11 +6,11 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.common.internal.json.JsonLimitException;
+import dev.lockstep.common.internal.json.JsonLimits;
 import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.trace.internal.ExactIntegers;
 import dev.lockstep.trace.internal.syntax.NotJsonException;
@@ -65,20 +65,16 @@ public final class JsonLine implements AutoCloseable {
   private static final Pattern ADVICE =
       Pattern.compile("(?s)(?:: was expecting|: enable `| \\(not recognized as one since).*");
 
+  private static final JsonLimits LIMITS =
+      new JsonLimits(MAX_DEPTH, MAX_DIGITS, Integer.MAX_VALUE, MAX_TOKENS);
+
   private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-          .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNestingDepth(MAX_DEPTH)
-                  .maxNumberLength(MAX_DIGITS)
-                  .maxTokenCount(MAX_TOKENS)
-                  .maxStringLength(Integer.MAX_VALUE)
-                  .maxNameLength(Integer.MAX_VALUE)
-                  .build())
-          .build();
+      LIMITS.configure(
+          JsonFactory.builder()
+              .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+              .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+              .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+              .build());
 
   private final String file;
   private final int line;
@@ -116,7 +112,7 @@ public final class JsonLine implements AutoCloseable {
     this.line = line;
     this.text = text;
     try {
-      this.parser = FACTORY.createParser(text);
+      this.parser = LIMITS.enforceOn(FACTORY.createParser(text));
     } catch (IOException e) {
       throw new TraceException(file, line, 0, "not readable as JSON: " + e.getMessage(), e);
     }
@@ -535,7 +531,7 @@ public final class JsonLine implements AutoCloseable {
           : "the line ends inside a JSON object; if the log was cut off while it was written,"
               + " remove this line";
     }
-    if (e instanceof StreamConstraintsException) {
+    if (e instanceof JsonLimitException) {
       return "values are nested deeper than "
           + MAX_DEPTH
           + " levels, a number has more than "

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.lockstep.common.internal.json.JsonLimitException;
+import dev.lockstep.common.internal.json.JsonLimits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Reader;
@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
 /** Reads events from JSON: either a series of objects, or one array of objects. */
 final class JsonEventReader {
 
+  private static final JsonLimits LIMITS =
+      new JsonLimits(
+          HistoryLimits.MAX_NESTING_DEPTH,
+          HistoryLimits.MAX_NUMBER_LENGTH,
+          HistoryLimits.MAX_STRING_LENGTH,
+          Long.MAX_VALUE);
+
   private static final JsonFactory JSON =
-      JsonFactory.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNestingDepth(HistoryLimits.MAX_NESTING_DEPTH)
-                  .maxNumberLength(HistoryLimits.MAX_NUMBER_LENGTH)
-                  .maxStringLength(HistoryLimits.MAX_STRING_LENGTH)
-                  .build())
-          .build();
+      LIMITS.configure(
+          JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build());
 
   /** The prefixes of the parser's error messages that indicate a truncated line. */
   private static final List<String> TRUNCATION_MESSAGES =
@@ -63,14 +63,14 @@ final class JsonEventReader {
 
   static void read(String file, LogInput input, HistoryBuilder builder)
       throws HistoryException, IOException {
-    try (JsonParser parser = JSON.createParser(input)) {
+    try (JsonParser parser = LIMITS.enforceOn(JSON.createParser(input))) {
       read(file, parser, input, builder);
     }
   }
 
   static void read(String file, Reader text, LogInput input, HistoryBuilder builder)
       throws HistoryException, IOException {
-    try (JsonParser parser = JSON.createParser(text)) {
+    try (JsonParser parser = LIMITS.enforceOn(JSON.createParser(text))) {
       read(file, parser, input, builder);
     }
   }
@@ -80,7 +80,7 @@ final class JsonEventReader {
     JsonEventReader events = new JsonEventReader(file, parser, builder);
     try {
       events.readEvents();
-    } catch (StreamConstraintsException e) {
+    } catch (JsonLimitException e) {
       throw new HistoryException(file, events.eventLine, limitMessage(e), HistoryLimits.HINT);
     } catch (NumberFormatException e) {
       throw new HistoryException(
@@ -113,16 +113,12 @@ final class JsonEventReader {
     }
   }
 
-  /**
-   * Returns the message for the exceeded limit. The parser has one exception type for all limits.
-   */
-  private static String limitMessage(StreamConstraintsException e) {
-    String message = e.getOriginalMessage();
-    return message.startsWith("Document nesting")
-        ? HistoryLimits.TOO_DEEP
-        : message.startsWith("Number")
-            ? HistoryLimits.NUMBER_TOO_LONG
-            : HistoryLimits.TEXT_TOO_LONG;
+  private static String limitMessage(JsonLimitException e) {
+    return switch (e.limit()) {
+      case DEPTH -> HistoryLimits.TOO_DEEP;
+      case DIGITS -> HistoryLimits.NUMBER_TOO_LONG;
+      case TEXT_LENGTH, TOKENS -> HistoryLimits.TEXT_TOO_LONG;
+    };
   }
 
   /**

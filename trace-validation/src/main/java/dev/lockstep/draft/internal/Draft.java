@@ -5,6 +5,7 @@ import static dev.lockstep.draft.internal.Sample.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.draft.internal.ActionMatcher.Rule;
 import dev.lockstep.draft.internal.ArgumentMatcher.Call;
 import dev.lockstep.draft.internal.SpecShape.Parameter;
@@ -77,7 +78,9 @@ final class Draft {
     }
     log.loggers.ifPresent(
         loggers -> {
-          loggers.names().forEach(layout.withObjectProperty("where").putArray(loggers.path())::add);
+          loggers
+              .names()
+              .forEach(JsonNodes.withObject(layout, "where").putArray(loggers.path())::add);
           notes.add("only the lines of " + String.join(", ", loggers.names()) + " are events");
         });
     log.sender.ifPresent(path -> layout.put("node", path));
@@ -122,7 +125,8 @@ final class Draft {
     if (!skipped.isEmpty()) {
       notes.add("the messages of clients are skipped: " + String.join(", ", skipped));
     }
-    types.properties().removeIf(type -> !declaresTypes.test(type.getKey()));
+    types.retain(
+        JsonNodes.properties(types).stream().map(Map.Entry::getKey).filter(declaresTypes).toList());
     if (!types.isEmpty()) {
       layout.set("types", types);
     }
@@ -167,7 +171,7 @@ final class Draft {
             source.isOfRequest()
                 ? keep(event, source, JSON.textNode(source.path()))
                 : source.path();
-        json.withObjectProperty("when").set(field, condition.getValue());
+        JsonNodes.withObject(json, "when").set(field, condition.getValue());
         unused.remove(source.path());
         conditions.add(field + " is " + condition.getValue());
       }
@@ -271,14 +275,14 @@ final class Draft {
       ObjectNode join = joins.putObject(event).put("request", request.event());
       request.key().forEach(join.putObject("key")::put);
     }
-    ObjectNode join = joins.withObjectProperty(event);
+    ObjectNode join = JsonNodes.withObject(joins, event);
     String name =
         source.plusLengthOf().isPresent()
             ? "last_index"
             : String.join("_", Words.split(source.path()));
-    join.withObjectProperty("fields").set(name, pattern);
+    JsonNodes.withObject(join, "fields").set(name, pattern);
     if (request.reusesIds() && pattern.isTextual() && log.lines(event).share(source.path()) == 1) {
-      join.withObjectProperty("prefer").put("request." + name, "$" + source.path());
+      JsonNodes.withObject(join, "prefer").put("request." + name, "$" + source.path());
     }
     if (log.members.isPresent()
         && log.sender.isPresent()

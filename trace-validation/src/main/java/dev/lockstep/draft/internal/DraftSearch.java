@@ -2,6 +2,7 @@ package dev.lockstep.draft.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.common.internal.json.JsonNodes;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +59,8 @@ final class DraftSearch {
       }
       boolean drops = next.revision().loss() != Revisions.Loss.NONE;
       ObjectNode rule =
-          next.draft().withObjectProperty("actions").withObjectProperty(next.revision().event());
+          JsonNodes.withObject(
+              JsonNodes.withObject(next.draft(), "actions"), next.revision().event());
       rule.put(
           Draft.GUESS,
           "%s; %s: %s (otherwise line %d is rejected, which may show a bug)"

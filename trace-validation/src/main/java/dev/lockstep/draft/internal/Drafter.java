@@ -3,6 +3,7 @@ package dev.lockstep.draft.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
 import dev.lockstep.draft.internal.ActionMatcher.Rule;
@@ -228,7 +229,7 @@ public final class Drafter {
 
   private static List<String> guesses(JsonNode mapping) {
     List<String> guesses = new ArrayList<>(List.of(mapping.path(Draft.GUESS).asText()));
-    for (Map.Entry<String, JsonNode> event : mapping.path("actions").properties()) {
+    for (Map.Entry<String, JsonNode> event : JsonNodes.properties(mapping.path("actions"))) {
       JsonNode value = event.getValue();
       for (JsonNode rule : value.isArray() ? value : List.of(value)) {
         if (rule.has(Draft.GUESS)) {

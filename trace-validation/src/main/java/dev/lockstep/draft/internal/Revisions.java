@@ -2,6 +2,7 @@ package dev.lockstep.draft.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -99,11 +100,12 @@ final class Revisions {
             event,
             description,
             mapping ->
-                ofRule.accept(mapping.withObjectProperty("actions").withObjectProperty(event))));
+                ofRule.accept(
+                    JsonNodes.withObject(JsonNodes.withObject(mapping, "actions"), event))));
   }
 
   private void variables() {
-    for (Map.Entry<String, JsonNode> field : draft.path("variables").properties()) {
+    for (Map.Entry<String, JsonNode> field : JsonNodes.properties(draft.path("variables"))) {
       String name = field.getKey();
       String place = field.getValue().path("place").asText(field.getValue().asText());
       String start = place.replaceFirst("\\$node.*", "");
@@ -117,7 +119,7 @@ final class Revisions {
               Loss.VARIABLE,
               event,
               name + " is never compared with " + place,
-              mapping -> mapping.withObjectProperty("variables").putNull(name)));
+              mapping -> JsonNodes.withObject(mapping, "variables").putNull(name)));
     }
   }
 
@@ -133,7 +135,7 @@ final class Revisions {
       for (Source source : sources) {
         if (!source.path().equals(old.asText()) && isLike(source, old.asText(), parameter)) {
           Optional<String> owner =
-              given.properties().stream()
+              JsonNodes.properties(given).stream()
                   .filter(other -> other.getValue().asText().equals(source.path()))
                   .map(Map.Entry::getKey)
                   .findFirst();
@@ -144,7 +146,7 @@ final class Revisions {
                   + source.path()
                   + owner.map(other -> ", and " + other + " is " + old.asText()).orElse(""),
               json -> {
-                ObjectNode args = json.withObjectProperty("args").put(name, source.path());
+                ObjectNode args = JsonNodes.withObject(json, "args").put(name, source.path());
                 owner.ifPresent(other -> args.set(other, old));
               });
         }
@@ -162,12 +164,13 @@ final class Revisions {
                       Loss.NONE,
                       subject
                           + " is compared only in "
-                          + parts.properties().stream().map(Map.Entry::getKey).toList(),
-                      json -> json.withObjectProperty("args").putObject(name).set("with", parts)));
+                          + JsonNodes.properties(parts).stream().map(Map.Entry::getKey).toList(),
+                      json ->
+                          JsonNodes.withObject(json, "args").putObject(name).set("with", parts)));
       add(
           Loss.ARGUMENT,
           subject + " is not compared",
-          json -> json.withObjectProperty("args").remove(name));
+          json -> JsonNodes.withObject(json, "args").remove(name));
     }
   }
 
@@ -277,10 +280,9 @@ final class Revisions {
               event,
               action.name() + " may happen without an event",
               mapping ->
-                  mapping
-                      .withObjectProperty("hidden")
-                      .put("max", MAX_HIDDEN_STEPS)
-                      .withArrayProperty("actions")
+                  JsonNodes.withArray(
+                          JsonNodes.withObject(mapping, "hidden").put("max", MAX_HIDDEN_STEPS),
+                          "actions")
                       .add(action.name())));
     }
   }

@@ -2,6 +2,7 @@ package dev.lockstep.draft.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -37,7 +38,7 @@ record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
     if (!places.isEmpty()
         && places.stream().allMatch(path -> initial.containsKey(path.split("[./]", -1)[1]))
         && places.stream().anyMatch(path -> path.split("[./]", -1).length > 2)) {
-      mapping.withObjectProperty("layout").put("state", "state");
+      JsonNodes.withObject(mapping, "layout").put("state", "state");
       notes.add("state holds the variables after the step");
       return places;
     }
@@ -68,17 +69,16 @@ record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
           && place.isPresent()
           && !mapping.path("variables").has(name)
           && taken.add(place.get())) {
-        mapping.withObjectProperty("layout").withObjectProperty("state").put(name, path);
+        JsonNodes.withObject(JsonNodes.withObject(mapping, "layout"), "state").put(name, path);
         TlaValue example = place.get().contains("$node") ? firstValue(start) : start;
         if (example instanceof TlaValue.Int || example instanceof TlaValue.Bool) {
           types.put(path, example instanceof TlaValue.Int ? "integer" : "boolean");
         }
         ObjectNode values = values(log, path, example);
         if (values.isEmpty()) {
-          mapping.withObjectProperty("variables").put(name, place.get());
+          JsonNodes.withObject(mapping, "variables").put(name, place.get());
         } else {
-          mapping
-              .withObjectProperty("variables")
+          JsonNodes.withObject(mapping, "variables")
               .putObject(name)
               .put("place", place.get())
               .set("values", values);

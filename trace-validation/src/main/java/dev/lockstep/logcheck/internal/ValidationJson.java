@@ -49,7 +49,7 @@ public final class ValidationJson {
     report.error().ifPresent(error -> node.set("error", error(error)));
     report.errors().stream()
         .skip(1)
-        .forEach(error -> node.withArray("/moreErrors").add(error(error)));
+        .forEach(error -> node.withArray("moreErrors").add(error(error)));
     return node;
   }
 

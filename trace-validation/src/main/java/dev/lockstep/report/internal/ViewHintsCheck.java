@@ -3,6 +3,7 @@ package dev.lockstep.report.internal;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.catalog.Nearest;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.tlc.SpecException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -96,7 +97,7 @@ final class ViewHintsCheck {
   private Rule object(Map<String, Rule> members) {
     return (place, value) -> {
       require(value.isObject(), place, "a JSON object");
-      for (Map.Entry<String, JsonNode> member : value.properties()) {
+      for (Map.Entry<String, JsonNode> member : JsonNodes.properties(value)) {
         Rule rule = members.get(member.getKey());
         if (rule == null) {
           throw error(
@@ -115,7 +116,7 @@ final class ViewHintsCheck {
   private Rule mapOf(Rule rule) {
     return (place, value) -> {
       require(value.isObject(), place, "a JSON object");
-      for (Map.Entry<String, JsonNode> member : value.properties()) {
+      for (Map.Entry<String, JsonNode> member : JsonNodes.properties(value)) {
         check(rule, place, member);
       }
     };

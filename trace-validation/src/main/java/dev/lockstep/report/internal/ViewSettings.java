@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.Diagram;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.diagram.Roles;
 import dev.lockstep.diagram.internal.FieldOrder;
 import dev.lockstep.diagram.internal.MessageFields;
@@ -72,7 +73,7 @@ public final class ViewSettings {
       throws SpecException {
     ViewHints found = ViewHints.of(source, spec.variables(), spec.constants().keySet());
     ObjectNode settings = of(spec, found.merged(), diagram);
-    ArrayNode records = settings.withArrayProperty("records");
+    ArrayNode records = JsonNodes.withArray(settings, "records");
     FieldOrder.in(found.moduleTexts())
         .all()
         .forEach(fields -> fields.forEach(records.addArray()::add));
@@ -130,7 +131,7 @@ public final class ViewSettings {
     if (!hints.has("network") && !diagram.network().isEmpty()) {
       hints.putArray("network").add(diagram.network());
     }
-    ObjectNode routes = hints.withObjectProperty("routes");
+    ObjectNode routes = JsonNodes.withObject(hints, "routes");
     diagram
         .messages()
         .forEach(

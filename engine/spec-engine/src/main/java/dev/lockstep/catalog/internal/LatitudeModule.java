@@ -2,6 +2,7 @@ package dev.lockstep.catalog.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -82,9 +83,11 @@ public record LatitudeModule(
       throw new IOException("\"latitude\" needs a \"module\" and \"actions\": " + node);
     }
     Map<String, String> replace = new TreeMap<>();
-    node.path("replace").forEachEntry((name, wider) -> replace.put(name, wider.asText()));
+    JsonNodes.properties(node.path("replace"))
+        .forEach(wider -> replace.put(wider.getKey(), wider.getValue().asText()));
     Map<String, List<String>> added = new TreeMap<>();
-    node.path("added").forEachEntry((name, parameters) -> added.put(name, names(parameters)));
+    JsonNodes.properties(node.path("added"))
+        .forEach(action -> added.put(action.getKey(), names(action.getValue())));
     return Optional.of(
         new LatitudeModule(
             node.path("module").asText(),
@@ -102,7 +105,7 @@ public record LatitudeModule(
   }
 
   private static List<String> names(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).toList();
+    return JsonNodes.values(array).map(JsonNode::asText).toList();
   }
 
   /**

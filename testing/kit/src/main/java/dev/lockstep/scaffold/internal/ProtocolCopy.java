@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.ProofSummary;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.ResultsPage;
+import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +109,7 @@ public final class ProtocolCopy {
         // These parts name variables and constants, so they would break as the user edits the spec.
         settings.remove("play");
         if (settings.at("/playgrounds/0").has("constants")) {
-          settings.withArrayProperty("playgrounds").remove(0);
+          JsonNodes.withArray(settings, "playgrounds").remove(0);
         }
         texts.put(page, settings.toPrettyString() + "\n");
       }

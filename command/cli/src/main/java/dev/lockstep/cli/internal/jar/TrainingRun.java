@@ -26,8 +26,8 @@ public final class TrainingRun {
           "dev/lockstep/cli/internal/tlc/",
           "dev/lockstep/evaluator/",
           "dev/lockstep/tlc/engine/",
-          "org/objectweb/asm/",
           "pcal/",
+          "shaded/lockstep/engine/asm/",
           "tla2sany/semantic/",
           "tlc2/module/",
           "tlc2/value/");

@@ -43,13 +43,20 @@ final class ToolsJar {
   /** The libraries that the jar may contain, by the prefix of their files. */
   private static final Map<String, String> LIBRARIES =
       Map.of(
-          "com/fasterxml/jackson/annotation/", "jackson-annotations",
-          "com/fasterxml/jackson/core/", "jackson-core",
-          "com/fasterxml/jackson/databind/", "jackson-databind",
-          "com/google/common/", "guava",
-          "com/google/thirdparty/", "guava",
-          "org/objectweb/asm/", "asm",
-          "picocli/", "picocli");
+          "com/fasterxml/jackson/annotation/",
+          "jackson-annotations",
+          "com/fasterxml/jackson/core/",
+          "jackson-core",
+          "com/fasterxml/jackson/databind/",
+          "jackson-databind",
+          "com/google/common/",
+          "guava",
+          "com/google/thirdparty/",
+          "guava",
+          "picocli/",
+          "picocli",
+          "shaded/lockstep/engine/asm/",
+          "asm");
 
   private static final List<String> OWN_AND_TLC =
       List.of("dev/lockstep/", "model/", "pcal/", "tla2sany/", "tla2tex/", "tlc2/", "util/");
@@ -123,7 +130,8 @@ final class ToolsJar {
     Method classes =
         Class.forName("dev.lockstep.tlc.PatchedJar").getDeclaredMethod("classes", List.class);
     classes.setAccessible(true);
-    return (Map<String, byte[]>) classes.invoke(null, List.of("org.objectweb.asm.ClassReader"));
+    return (Map<String, byte[]>)
+        classes.invoke(null, List.of("shaded.lockstep.engine.asm.ClassReader"));
   }
 
   /** Compiles the package of {@link Entry} for Java 8, and returns its class files. */

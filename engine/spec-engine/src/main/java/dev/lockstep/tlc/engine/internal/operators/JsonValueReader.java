@@ -7,9 +7,9 @@ import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import dev.lockstep.common.internal.json.JsonLimits;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -37,10 +37,12 @@ public final class JsonValueReader {
   /** The number of distinct strings that share one value object for all their occurrences. */
   private static final int MAX_SHARED_STRINGS = 100_000;
 
+  private static final int MAX_DEPTH = 1000;
+  private static final int MAX_DIGITS = 1000;
+
   /** The parts of Jackson's messages that refer to its API or list the tokens of its dialect. */
   private static final String JACKSON_DETAILS =
-      " \\([^(]*\\[Source: .*| \\(consider enabling .*|(: was expecting)? \\(JSON String, .*"
-          + "|, from `[^`]*`";
+      " \\([^(]*\\[Source: .*| \\(consider enabling .*|(: was expecting)? \\(JSON String, .*";
 
   private final JsonParser parser;
   private final Map<String, StringValue> strings = new HashMap<>();
@@ -51,7 +53,7 @@ public final class JsonValueReader {
 
   /** Reads a file that holds either one JSON value or one on each line that is not blank. */
   static Value read(Path file, boolean hasLines) {
-    try (JsonParser parser = lenientFactory().createParser(DataFiles.readText(file))) {
+    try (JsonParser parser = lenientParser(DataFiles.readText(file))) {
       JsonValueReader reader = new JsonValueReader(parser);
       try {
         return hasLines ? reader.lines() : reader.document();
@@ -70,21 +72,22 @@ public final class JsonValueReader {
     }
   }
 
-  /** Returns a factory whose parsers accept the common extensions of JSON that TLC accepts. */
-  private static JsonFactory lenientFactory() {
-    return new JsonFactoryBuilder()
-        .enable(
-            JsonReadFeature.ALLOW_JAVA_COMMENTS,
-            JsonReadFeature.ALLOW_YAML_COMMENTS,
-            JsonReadFeature.ALLOW_SINGLE_QUOTES,
-            JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES,
-            JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS,
-            JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-        .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-        .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
-        .streamReadConstraints(
-            StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
-        .build();
+  /** Returns a parser that accepts the common extensions of JSON that TLC accepts. */
+  private static JsonParser lenientParser(String text) throws IOException {
+    JsonLimits limits = new JsonLimits(MAX_DEPTH, MAX_DIGITS, Integer.MAX_VALUE, Long.MAX_VALUE);
+    JsonFactory factory =
+        new JsonFactoryBuilder()
+            .enable(
+                JsonReadFeature.ALLOW_JAVA_COMMENTS,
+                JsonReadFeature.ALLOW_YAML_COMMENTS,
+                JsonReadFeature.ALLOW_SINGLE_QUOTES,
+                JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES,
+                JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS,
+                JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
+            .build();
+    return limits.enforceOn(limits.configure(factory).createParser(text));
   }
 
   private Value document() throws IOException {
