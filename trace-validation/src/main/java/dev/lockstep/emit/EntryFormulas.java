@@ -129,6 +129,17 @@ final class EntryFormulas {
         "isLike",
         entries.withObservations,
         "TRUE = {Logged}!Agrees({entry}.isLike.%1$s, %1$s')"::formatted);
+
+    entries.definitions.forEach(
+        (field, applied) ->
+            conjuncts.add(
+                TlaBlock.of(
+                    vocabulary.fill(
+                            "\"%1$s\" \\in DOMAIN {entry} => TRUE = {Logged}!Agrees({entry}.%1$s, "
+                                .formatted(field))
+                        + applied
+                        + "')")));
+
     observed(
         conjuncts,
         "changes",
@@ -178,7 +189,7 @@ final class EntryFormulas {
     for (Map.Entry<Place, LoggedValue> observed : header.state().entrySet()) {
       String logged = vocabulary.get("Logged");
       String observation = TraceEntries.observation(observed);
-      String variable = observed.getKey().variable();
+      String variable = entries.expression(observed.getKey().variable());
       conjuncts.add(
           TlaBlock.of("TRUE = " + logged + "!Agrees(<<" + observation + ">>, " + variable + ")"));
     }

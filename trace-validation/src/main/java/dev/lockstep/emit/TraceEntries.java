@@ -1,6 +1,8 @@
 package dev.lockstep.emit;
 
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.trace.Change;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.LoggedCall;
@@ -10,6 +12,7 @@ import dev.lockstep.trace.Steps.Stuttering;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +42,8 @@ final class TraceEntries {
   private final Emitter.Values form;
   private final PlainValues plain;
   private final TlaText text;
+  private final DefinedPlaces defined;
+  private final Map<String, String> definitionFields = new HashMap<>();
   private final List<SpecState> initialStates;
   private final List<Line> lines = new ArrayList<>();
   private final List<Emission.Entries> runs = new ArrayList<>();
@@ -51,6 +56,12 @@ final class TraceEntries {
 
   final SortedSet<String> withObservations = new TreeSet<>();
   final SortedSet<String> withChanges = new TreeSet<>();
+
+  /**
+   * The TLA+ text of each observed definition, by the field of an entry that has its observations.
+   */
+  final Map<String, String> definitions = new LinkedHashMap<>();
+
   boolean plainArguments;
   boolean loggedArguments;
   boolean mayStutter;
@@ -62,7 +73,9 @@ final class TraceEntries {
       Emitter.Values form,
       PlainValues plain,
       TlaText text,
+      DefinedPlaces defined,
       List<SpecState> initialStates) {
+    this.defined = defined;
     this.names = names;
     this.form = form;
     this.plain = plain;
@@ -203,9 +216,18 @@ final class TraceEntries {
   private void observations(TraceEvent event, Map<String, String> fields)
       throws CannotEmitException {
     List<String> whole = new ArrayList<>();
+    Map<String, List<String>> computed = new LinkedHashMap<>();
     SortedMap<String, List<String>> places = new TreeMap<>();
     for (Map.Entry<Place, LoggedValue> observed : event.state().entrySet()) {
       String variable = observed.getKey().variable();
+      if (defined.isDefinition(variable)) {
+        String field =
+            definitionFields.computeIfAbsent(
+                variable, added -> "definition" + (definitionFields.size() + 1));
+        definitions.put(field, expression(variable));
+        computed.computeIfAbsent(field, added -> new ArrayList<>()).add(observation(observed));
+        continue;
+      }
       Optional<String> value =
           observed.getKey().path().isEmpty()
               ? plain(observed.getValue(), hints(variable))
@@ -218,6 +240,7 @@ final class TraceEntries {
         places.computeIfAbsent(variable, added -> new ArrayList<>()).add(observation(observed));
       }
     }
+    computed.forEach((field, list) -> fields.put(field, LoggedValueEncoder.tuple(list)));
     if (!whole.isEmpty()) {
       fields.put("is", "[" + String.join(", ", whole) + "]");
     }
@@ -229,6 +252,22 @@ final class TraceEntries {
     if (!event.delta().isEmpty()) {
       fields.put("changes", changes(event.delta()));
     }
+  }
+
+  /** Returns the TLA+ text of a variable, or of a definition with its arguments. */
+  String expression(String name) throws CannotEmitException {
+    Application application = Application.parse(name);
+    if (application.arguments().isEmpty()) {
+      return name;
+    }
+    if (defined.hasInstanceParameters(application.definition())) {
+      throw unsupported("a definition of an instance with parameters (here " + name + ")");
+    }
+    List<String> arguments = new ArrayList<>();
+    for (TlaValue argument : application.arguments()) {
+      arguments.add(text.of(argument));
+    }
+    return application.definition() + "(" + String.join(", ", arguments) + ")";
   }
 
   static String observation(Map.Entry<Place, LoggedValue> observed) throws CannotEmitException {

@@ -1,5 +1,6 @@
 package dev.lockstep.emit;
 
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.ConfigValue;
 import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.PackedFile;
@@ -58,7 +59,12 @@ final class TraceModule {
     this.text = new TlaText(names, declared, vocabulary.get("Logged"));
     this.entries =
         new TraceEntries(
-            names, form, new PlainValues(names, spec.modelValues()), text, initialStates);
+            names,
+            form,
+            new PlainValues(names, spec.modelValues()),
+            text,
+            new DefinedPlaces(spec),
+            initialStates);
   }
 
   private static boolean isModelValueOfOwnName(String name, TlaValue value) {

@@ -4,6 +4,7 @@ import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.Patterns;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
@@ -252,16 +253,16 @@ final class ObstacleFinder {
     return new Found(List.of(), start, toObstacles(reads), reported.isPresent());
   }
 
-  private static List<Read> places(TraceEvent event, Difference difference, SpecState state) {
+  private List<Read> places(TraceEvent event, Difference difference, SpecState state) {
     for (Place place : event.state().keySet()) {
       if (place.toString().equals(difference.place())) {
-        return List.of(at(place, state));
+        return at(place, state);
       }
     }
     for (Claim claim : event.claims()) {
       if (difference.isAbout(claim)) {
         // The elements that a step adds or removes do not depend on the other elements.
-        return claim.kind().counts() ? List.of() : List.of(at(claim.place(), state));
+        return claim.kind().counts() ? List.of() : at(claim.place(), state);
       }
     }
     String variable = difference.place();
@@ -275,13 +276,19 @@ final class ObstacleFinder {
         .toList();
   }
 
-  private static Read at(Place place, SpecState state) {
+  private List<Read> at(Place place, SpecState state) {
+    DefinedPlaces places = new DefinedPlaces(spec);
+    if (places.isDefinition(place.variable())) {
+      return places.variablesOf(place.variable()).stream()
+          .map(variable -> Read.of(variable, List.of()))
+          .toList();
+    }
     List<String> keys =
         place.path().stream()
             .takeWhile(Place.Key.class::isInstance)
             .map(key -> ((Place.Key) key).text())
             .toList();
-    return ValueCells.resolve(place.variable(), keys, state);
+    return List.of(ValueCells.resolve(place.variable(), keys, state));
   }
 
   /**

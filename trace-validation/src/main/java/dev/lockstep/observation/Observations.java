@@ -4,6 +4,7 @@ import dev.lockstep.observation.internal.values.DeltaEvaluator;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.internal.MessageText;
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.trace.Change;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.LoggedValue;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +44,34 @@ public final class Observations {
   private final Map<String, Integer> estimatedSizes = new ConcurrentHashMap<>();
   private final AtomicInteger comparisons = new AtomicInteger();
 
-  private Observations(Spec spec, DeltaEvaluator deltas) {
-    this.start = new StartStateBuilder(spec, deltas);
+  private final Consumer<String> onUndefined;
+
+  private Observations(
+      StartStateBuilder start, DeltaEvaluator deltas, Consumer<String> onUndefined) {
+    this.start = start;
     this.deltas = deltas;
+    this.onUndefined = onUndefined;
   }
 
   /** Returns an instance that compares logged values with the states and steps of {@code spec}. */
   public static Observations of(Spec spec, List<SpecState> initialStates) {
-    return new Observations(spec, DeltaEvaluator.of(spec, initialStates));
+    DeltaEvaluator deltas = DeltaEvaluator.of(spec, initialStates);
+    return new Observations(new StartStateBuilder(spec, deltas), deltas, why -> {});
+  }
+
+  /**
+   * Returns an instance that tells {@code listener} whenever a state is rejected only because a
+   * definition cannot be evaluated in it. Such a rejection is no evidence of a violation.
+   *
+   * @param listener receives a sentence that names the definition and the error
+   */
+  public Observations reportingUndefined(Consumer<String> listener) {
+    return new Observations(start, deltas, listener);
+  }
+
+  private static Optional<String> whyUndefined(String name, TlaValue value) {
+    return Application.whyUndefined(value)
+        .map(why -> name + " has no value in a state that the spec may be in (" + why + ")");
   }
 
   /**
@@ -220,13 +242,24 @@ public final class Observations {
 
     private boolean holds(Claim claim, SpecState target) {
       String variable = claim.place().variable();
-      return ClaimChecker.holds(claim, get(variable), target.get(variable));
+      TlaValue old = claim.kind() == Claim.Kind.AFTER ? target.get(variable) : get(variable);
+      TlaValue now = claim.kind().counts() ? target.get(variable) : old;
+      Optional<String> undefined =
+          whyUndefined(variable, old).or(() -> whyUndefined(variable, now));
+      undefined.ifPresent(onUndefined);
+      return undefined.isEmpty() && ClaimChecker.holds(claim, old, now);
     }
 
     /** Returns whether the step to {@code target} agrees with the event. */
     public boolean agrees(SpecState target) {
+      Optional<String> undefined = Optional.empty();
       for (VariableObservation variable : variables) {
         TlaValue value = target.get(variable.name());
+        Optional<String> why = whyUndefined(variable.name(), value);
+        if (why.isPresent()) {
+          undefined = why;
+          continue;
+        }
         for (Map.Entry<Place, LoggedValue> observed : variable.places()) {
           TlaValue there = PlaceLookup.valueAt(observed.getKey(), value);
           if (there == null || !observed.getValue().matches(there)) {
@@ -242,7 +275,11 @@ public final class Observations {
           return false;
         }
       }
-      return admits();
+      if (!admits()) {
+        return false;
+      }
+      undefined.ifPresent(onUndefined);
+      return undefined.isEmpty();
     }
 
     private boolean changesLeadTo(VariableObservation variable, TlaValue value) {
@@ -265,7 +302,8 @@ public final class Observations {
 
   /** Returns whether {@code state} has the observed value at each of the given places. */
   public boolean agree(SortedMap<Place, LoggedValue> observed, SpecState state) {
-    return differences(observed, state).isEmpty();
+    return new Before(state, byVariable(TraceEvent.ANY.withState(observed), state), List.of())
+        .agrees(state);
   }
 
   /**

@@ -55,7 +55,7 @@ final class LatitudeSteps {
   void recordEvent(TraceEvent event, long number) {
     if (latitude.revision().isPresent()
         && number < firstShown
-        && ShownValues.showsAny(event, latitude.variables())) {
+        && ShownValues.showsAny(event, spec.withDependants(latitude.variables(), event))) {
       firstShown = number;
     }
   }
@@ -99,13 +99,16 @@ final class LatitudeSteps {
     if (latitude.variables().isEmpty() || mayRevise(event, number)) {
       return true;
     }
-    return ShownValues.showsAny(event, latitude.variables())
+    return ShownValues.showsAny(event, spec.withDependants(latitude.variables(), event))
         && (event.steps().composed() || differsOnlyInChoice(from, event));
   }
 
   private boolean differsOnlyInChoice(SpecState from, TraceEvent event) throws SpecException {
     Observations.Before rest =
-        observations.compare(ShownValues.without(event, latitude.variables()), from).from(from);
+        observations
+            .compare(
+                ShownValues.without(event, spec.withDependants(latitude.variables(), event)), from)
+            .from(from);
     return !spec.successors(
             from,
             new NamedActionFilter(latitude.actions(), EventFilter.of(event.steps())),

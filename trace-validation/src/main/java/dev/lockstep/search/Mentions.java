@@ -1,5 +1,6 @@
 package dev.lockstep.search;
 
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.trace.Change;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.LoggedCall;
@@ -27,11 +28,11 @@ public final class Mentions {
     event.steps().calls().forEach(call -> add(texts, call));
     event.tied().calls().forEach(call -> add(texts, call));
     for (Claim claim : event.claims()) {
-      add(texts, claim.place());
+      addObserved(texts, claim.place());
       add(texts, claim.pattern());
     }
     for (Map.Entry<Place, LoggedValue> observed : event.state().entrySet()) {
-      add(texts, observed.getKey());
+      addObserved(texts, observed.getKey());
       add(texts, observed.getValue());
     }
     for (Iterable<Change> changes : event.delta().values()) {
@@ -46,6 +47,14 @@ public final class Mentions {
   private static void add(Set<String> texts, LoggedCall call) {
     call.arguments().ifPresent(values -> values.forEach(value -> add(texts, value)));
     call.like().values().forEach(pattern -> add(texts, pattern));
+  }
+
+  /** Adds the keys of a place, and the name and the arguments of a definition that it may show. */
+  private static void addObserved(Set<String> texts, Place place) {
+    Application first = Application.parse(place.variable());
+    texts.add(first.definition());
+    first.arguments().forEach(argument -> add(texts, LoggedValue.of(argument)));
+    add(texts, place);
   }
 
   private static void add(Set<String> texts, Place place) {

@@ -97,7 +97,7 @@ final class OpenChoices {
   }
 
   private boolean showsChoice(TraceEvent event) {
-    return ShownValues.showsAny(event, latitude.variables());
+    return ShownValues.showsAny(event, spec.withDependants(latitude.variables(), event));
   }
 
   /**
@@ -153,7 +153,7 @@ final class OpenChoices {
   TraceEvent withoutChoices(TraceEvent event) {
     Set<String> variables = new HashSet<>(latitude.variables());
     variables.addAll(influence.messages());
-    TraceEvent rest = ShownValues.without(event, variables);
+    TraceEvent rest = ShownValues.without(event, spec.withDependants(variables, event));
     return influence.messages().isEmpty() ? rest : ShownValues.withoutPayloads(rest);
   }
 

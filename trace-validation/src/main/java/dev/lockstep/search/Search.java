@@ -1,6 +1,7 @@
 package dev.lockstep.search;
 
 import dev.lockstep.observation.Observations;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.search.internal.ViolationListener;
 import dev.lockstep.symmetry.Symmetry;
 import dev.lockstep.tlc.Spec;
@@ -16,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +86,17 @@ public final class Search {
   private final SearchOptions options;
   private final PropertyChecks checks;
   private final int extraTiedSteps;
-  private @Nullable Symmetry symmetry;
+  private final AtomicReference<@Nullable Symmetry> symmetry;
 
   /** Creates a search. */
   public Search(Spec spec, Observations observations, SearchOptions options) {
-    this(spec, observations, options, new PropertyChecks(spec, options), 0);
+    this(
+        spec, observations, options, new PropertyChecks(spec, options), 0, new AtomicReference<>());
+  }
+
+  /** Returns this search with other observations of the same spec. */
+  public Search with(Observations others) {
+    return new Search(spec, others, options, checks, extraTiedSteps, symmetry);
   }
 
   private Search(
@@ -96,7 +104,9 @@ public final class Search {
       Observations observations,
       SearchOptions options,
       PropertyChecks checks,
-      int extraTiedSteps) {
+      int extraTiedSteps,
+      AtomicReference<@Nullable Symmetry> symmetry) {
+    this.symmetry = symmetry;
     this.checks = checks;
     this.extraTiedSteps = extraTiedSteps;
     this.spec = spec;
@@ -108,11 +118,11 @@ public final class Search {
    * Returns the symmetry of the spec. It is computed lazily, because that is slow and most logs do
    * not need it.
    */
-  private synchronized Symmetry symmetry() {
-    Symmetry known = symmetry;
+  private Symmetry symmetry() {
+    Symmetry known = symmetry.get();
     if (known == null) {
       known = Symmetry.of(spec);
-      symmetry = known;
+      symmetry.set(known);
     }
     return known;
   }
@@ -255,7 +265,8 @@ public final class Search {
             Optional.empty(),
             matched -> {}),
         checks,
-        HiddenBounds.saturatedAdd(extraTiedSteps, extra));
+        HiddenBounds.saturatedAdd(extraTiedSteps, extra),
+        symmetry);
   }
 
   /** Searches the whole run, within the bounds on hidden steps. */
@@ -819,7 +830,8 @@ public final class Search {
 
     private SymmetrySweep.Result sweepWithSymmetry(long horizon)
         throws TraceException, SpecException, OutOfBudgetException {
-      return new SymmetrySweep(sweep, symmetry(), schedule, level, horizon).run(level);
+      return new SymmetrySweep(sweep, symmetry(), new DefinedPlaces(spec), schedule, level, horizon)
+          .run(level);
     }
 
     private Optional<Outcome> decided(SymmetrySweep.Result result) {

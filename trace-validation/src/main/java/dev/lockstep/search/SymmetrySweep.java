@@ -1,10 +1,12 @@
 package dev.lockstep.search;
 
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.symmetry.Symmetry;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,13 +62,24 @@ final class SymmetrySweep {
   SymmetrySweep(
       BreadthFirstSweep sweep,
       Symmetry symmetry,
+      DefinedPlaces places,
       Schedule schedule,
       SearchLevel level,
       long horizon) {
     this.sweep = sweep;
     this.symmetry = symmetry;
     this.horizon = horizon;
-    this.lastMentions = schedule.lastMentions(level.leastCut(), level.number(), horizon);
+    Map<String, Long> logged = schedule.lastMentions(level.leastCut(), level.number(), horizon);
+    this.lastMentions = new HashMap<>(logged);
+    // A definition that the log shows may tell names apart, as CHOOSE does.
+    logged.forEach(
+        (name, last) -> {
+          if (places.isDefinition(name)) {
+            symmetry.classes().stream()
+                .flatMap(alike -> places.distinguishedBy(name, alike).stream())
+                .forEach(atom -> lastMentions.merge(atom, last, Math::max));
+          }
+        });
   }
 
   Result run(SearchLevel level) throws TraceException, SpecException, OutOfBudgetException {

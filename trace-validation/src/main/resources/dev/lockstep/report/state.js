@@ -1,6 +1,9 @@
 // The panel that shows the state after a step as cards, and below them the exact values before and after the step, with the logged values.
 
 const INLINE = 44;
+/** The index that a logged value has instead of a variable's if it shows a definition. */
+const DEFINITION = -1;
+
 /** The maximum length of an unchanged nested value that is shown inline, where it may wrap. */
 const WRAPPED = 200;
 const CONTEXT = 3;
@@ -304,7 +307,8 @@ class StatePanel {
       h("caption", { class: "unseen" }, still ? "The state" : "The state before and after the step"),
       h("thead", {}, h("tr", {}, h("th", { scope: "col" }, "variable"), head.map((name) => h("th", { scope: "col" }, name)))),
       h("tbody", {}, shown.map((variable) =>
-        this.variable(variable, before[variable], after[variable], changed[variable], still, withLog ? logged.get(variable) || [] : null))));
+        this.variable(variable, before[variable], after[variable], changed[variable], still, withLog ? logged.get(variable) || [] : null)),
+      (logged.get(DEFINITION) || []).map(([place, value]) => this.definition(place, value, head.length - 1))));
     const number = changed.filter(Boolean).length;
     const heading = "The state in TLA+" + (still ? "" : number === 0 ? ": nothing changed" : ": " + count(number, "variable") + " changed");
     return h("section", { class: "variables" },
@@ -317,6 +321,13 @@ class StatePanel {
     const box = h("input", { type: "checkbox", onchange: () => this.toggle() });
     box.checked = this.onlyChanged;
     return box;
+  }
+
+  /** Returns the row of a logged value that the spec computes from its variables. */
+  definition(place, value, columns) {
+    return h("tr", { class: "unchanged" }, h("th", { scope: "row" }, place),
+      h("td", { colspan: String(columns), class: "muted" }, "computed by a definition"),
+      h("td", { class: "log", "data-label": "log" }, h("code", {}, value)));
   }
 
   variable(variable, before, after, changed, still, logged) {

@@ -11,9 +11,11 @@ import java.util.SortedMap;
 public interface SpecState {
 
   /**
-   * Returns the value of {@code variable}.
+   * Returns the value of {@code variable}. The name may also be that of a state function which the
+   * spec defines. If that cannot be evaluated in this state, the result is a model value that the
+   * spec does not have, and whose name says why.
    *
-   * @throws IllegalArgumentException if the spec has no such variable
+   * @throws IllegalArgumentException if the spec has no such variable or state function
    */
   TlaValue get(String variable);
 

@@ -13,6 +13,7 @@ import dev.lockstep.mapping.internal.sources.ItfReader;
 import dev.lockstep.mapping.internal.sources.TranslatedSource;
 import dev.lockstep.mapping.internal.translation.EnumSpelling;
 import dev.lockstep.mapping.internal.translation.SpecWords;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -28,6 +29,7 @@ import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.internal.ValidationWarning;
 import dev.lockstep.validation.internal.run.ValidatedRun;
 import dev.lockstep.validation.internal.run.ValidationEngine;
+import dev.lockstep.validation.internal.source.CheckedSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,14 +166,15 @@ public final class RunValidator {
         header = Optional.of(spellConstants(List.of(mapped), header.get()));
         Spec spec = prepare(List.of(mapped), header.get(), name, names);
         EnumSpelling enums = new EnumSpelling(mapped, spec);
-        TraceHeader spelled = enums.apply(header.get());
+        DefinedPlaces places = new DefinedPlaces(spec);
+        TraceHeader spelled = CheckedSource.resolve(places, enums.apply(header.get()), mapped);
         List<TraceEvent> events = new ArrayList<>();
         Optional<TraceException> gap = Optional.empty();
         try {
           for (Optional<TraceEvent> event = ReaderStates.nextInLineOrder(mapped, ANALYSES);
               event.isPresent();
               event = ReaderStates.nextInLineOrder(mapped, ANALYSES)) {
-            events.add(enums.apply(event.get()));
+            events.add(CheckedSource.resolve(places, enums.apply(event.get()), mapped));
           }
         } catch (TraceException e) {
           if (!e.isInconclusive()) {
@@ -293,15 +296,19 @@ public final class RunValidator {
     Activity.enter(Activity.LOADING);
     Spec spec = specs.spec(header, name);
     names[0] = specs.names(spec);
+    List<String> observable = new ArrayList<>(spec.variables());
     if (!mapping.equals(Mapping.NONE) && mapped.getFirst() instanceof TranslatedSource translated) {
       translated.checkActionsAreUsed(spec);
+      translated.observedNames().stream()
+          .filter(new DefinedPlaces(spec)::isDefinition)
+          .forEach(observable::add);
     }
     for (TraceSource log : mapped) {
       if (log instanceof ItfReader itf) {
         itf.useSpec(spec);
       }
     }
-    mapping.check(names[0]);
+    mapping.check(new SpecNames(names[0].actions(), observable, names[0].words()));
     checkHidden(spec);
     return spec;
   }

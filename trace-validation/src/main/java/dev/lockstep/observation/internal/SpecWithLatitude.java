@@ -2,6 +2,7 @@ package dev.lockstep.observation.internal;
 
 import dev.lockstep.catalog.internal.LatitudeModule;
 import dev.lockstep.observation.EventFilter;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
@@ -20,6 +21,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -34,6 +36,7 @@ public final class SpecWithLatitude extends ForwardingSpec {
 
   private final LatitudeModule latitude;
   private final WiderSpec wider;
+  private final DefinedPlaces places;
 
   /**
    * Creates a spec that takes ownership of {@code strict}, which was loaded from {@code source}.
@@ -46,6 +49,7 @@ public final class SpecWithLatitude extends ForwardingSpec {
     super(strict);
     this.latitude = latitude;
     this.wider = wider;
+    this.places = new DefinedPlaces(strict);
   }
 
   /** Returns the strict spec inside {@code spec}, or {@code spec} itself if it has no latitude. */
@@ -64,6 +68,11 @@ public final class SpecWithLatitude extends ForwardingSpec {
   /** Returns the module that describes the choices left to implementations. */
   public LatitudeModule latitude() {
     return latitude;
+  }
+
+  /** Returns some variables, and the definitions in {@code event} that depend on them. */
+  public Set<String> withDependants(Set<String> variables, TraceEvent event) {
+    return places.withDependants(variables, event);
   }
 
   /** Returns whether {@code event} may be a step of an action that has latitude. */

@@ -1,5 +1,6 @@
 package dev.lockstep.trace.internal;
 
+import dev.lockstep.tlc.internal.definitions.LiteralParser;
 import dev.lockstep.value.TlaValue;
 import java.util.HashMap;
 import java.util.List;

@@ -8,6 +8,8 @@ public enum ValidationReason implements Diagnostic.Code {
   BUDGET,
   /** The spec cannot judge a step, or the step is beyond the bounds of the model. */
   UNSUPPORTED_STEP,
+  /** A definition that the log shows cannot be evaluated in a state. */
+  UNDEFINED_VALUE,
   /** The log fits only with more hidden steps than were allowed. */
   HIDDEN_STEPS,
   /** Events were lost, or the log cannot be read or translated to its end. */

@@ -38,6 +38,7 @@ import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
 import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
 import dev.lockstep.tlc.engine.internal.syntax.OutlineBuilder;
 import dev.lockstep.tlc.engine.internal.syntax.SpecDefinitions;
+import dev.lockstep.tlc.internal.definitions.Definitions;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.Guards;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
@@ -351,10 +352,13 @@ public sealed class SpecEngine implements Spec {
 
   @Override
   public Interchangeable interchangeable() {
+    return symmetryDetection().find();
+  }
+
+  private SymmetryDetection symmetryDetection() {
     lock.checkOpen();
     return new SymmetryDetection(
-            tool, values, spec.modelValues(), formulas.definitions(), spec.constants().values())
-        .find();
+        tool, values, spec.modelValues(), formulas.definitions(), spec.constants().values());
   }
 
   @Override
@@ -372,8 +376,18 @@ public sealed class SpecEngine implements Spec {
 
   /** Adds the queries that only Lockstep's own tools use, so that they are not public API. */
   private static final class Inspectable extends SpecEngine implements InspectableSpec {
+    private final Definitions definitions;
+
     Inspectable(LoadedSpec spec, Runnable onClose) {
       super(spec, onClose);
+      definitions =
+          new LoadedDefinitions(
+              spec, super.formulas.definitions(), () -> super.symmetryDetection());
+    }
+
+    @Override
+    public Definitions definitions() {
+      return definitions;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.lockstep.driver.internal;
 
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.trace.internal.LiteralParser;
+import dev.lockstep.tlc.internal.definitions.LiteralParser;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;

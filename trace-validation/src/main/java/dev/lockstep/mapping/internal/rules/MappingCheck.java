@@ -40,6 +40,10 @@ public final class MappingCheck {
     values.add(value);
   }
 
+  List<String> observedNames() {
+    return variables.stream().map(LocatedName::text).distinct().toList();
+  }
+
   void checkUsed(String file, Spec spec) throws TraceException {
     for (ActionUse entry : actions) {
       LocatedName action = entry.action();

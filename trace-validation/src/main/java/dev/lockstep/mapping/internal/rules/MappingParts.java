@@ -90,4 +90,9 @@ public final class MappingParts {
   public void checkActionsAreUsed(Spec spec) throws TraceException {
     check.checkUsed(file, spec);
   }
+
+  /** Returns the names of the variables and definitions that the rules observe. */
+  public List<String> observedNames() {
+    return check.observedNames();
+  }
 }

@@ -641,6 +641,11 @@ public final class LayoutSource implements TranslatedSource, GuessingSource, Rep
   }
 
   @Override
+  public List<String> observedNames() {
+    return translator.parts().observedNames();
+  }
+
+  @Override
   public void checkActionsAreUsed(Spec spec) throws TraceException {
     translator.parts().checkActionsAreUsed(spec);
   }

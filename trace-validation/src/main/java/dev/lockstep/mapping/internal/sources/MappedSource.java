@@ -284,6 +284,11 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
   }
 
   @Override
+  public List<String> observedNames() {
+    return translator.parts().observedNames();
+  }
+
+  @Override
   public void checkActionsAreUsed(Spec spec) throws TraceException {
     translator.parts().checkActionsAreUsed(spec);
     if (source instanceof ItfReader itf && !translator.hasActions()) {

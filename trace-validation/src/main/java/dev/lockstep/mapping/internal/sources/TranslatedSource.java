@@ -3,6 +3,7 @@ package dev.lockstep.mapping.internal.sources;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
+import java.util.List;
 
 /** A source of events that have been translated into the spec's terms by a mapping. */
 public interface TranslatedSource extends TraceSource {
@@ -14,4 +15,7 @@ public interface TranslatedSource extends TraceSource {
    *     mapping file
    */
   void checkActionsAreUsed(Spec spec) throws TraceException;
+
+  /** Returns the names of the variables and definitions that the rules of the mapping observe. */
+  List<String> observedNames();
 }

@@ -56,6 +56,10 @@ final class RunValidation {
   private final long start = System.nanoTime();
   private boolean startsOutsideInit;
   private boolean showsAllChanges;
+
+  /** The first definition that could not be compared with the log, and the reason. */
+  private Optional<String> undefined = Optional.empty();
+
   private List<String> searchWarnings = List.of();
 
   RunValidation(
@@ -68,7 +72,9 @@ final class RunValidation {
     this.engine = engine;
     this.spec = engine.spec;
     this.initialStates = engine.initialStates;
-    this.observations = engine.observations;
+    this.observations =
+        engine.observations.reportingUndefined(
+            why -> undefined = undefined.or(() -> Optional.of(why)));
     this.options = engine.options;
     this.calls = calls;
     this.lines = lines;
@@ -88,9 +94,12 @@ final class RunValidation {
     StopExplainer stops =
         new StopExplainer(
             spec, observations, schedule.rejections.check, engine.search, options.maxTime(), lines);
-    List<SpecState> starts = engine.starts(sources.getFirst(), header);
+    List<SpecState> starts = engine.starts(sources.getFirst(), header, observations);
     startsOutsideInit =
         !header.start().isEmpty() && !new HashSet<>(initialStates).containsAll(starts);
+    if (starts.isEmpty() && undefined.isPresent()) {
+      return undecided(unsearched());
+    }
     if (starts.isEmpty()) {
       return withMarkedGuesses(
           result(
@@ -117,10 +126,14 @@ final class RunValidation {
     Search.Decision decision;
     try {
       decision =
-          engine.search.decide(
-              schedule,
-              starts,
-              name -> sources.stream().mapToLong(source -> source.reportedOmissions(name)).sum());
+          engine
+              .search
+              .with(observations)
+              .decide(
+                  schedule,
+                  starts,
+                  name ->
+                      sources.stream().mapToLong(source -> source.reportedOmissions(name)).sum());
     } catch (EventEvaluationException e) {
       if (!schedule.hasGapWithin(Long.MAX_VALUE)) {
         throw e;
@@ -145,6 +158,8 @@ final class RunValidation {
               Optional.of(
                   ValidationReason.INCOMPLETE_LOG.with(
                       "every call was refused, failed or did not end, so nothing was checked")));
+    } else if (undefined.isPresent() && !holds(outcome)) {
+      found = undecided(outcome);
     } else if (decision.doubt().isPresent()) {
       found =
           result(
@@ -163,6 +178,18 @@ final class RunValidation {
       sources.forEach(CheckedSource::findRemainingDoubts);
     }
     return withGuesses(found);
+  }
+
+  /** A state without a value for a definition may be the one that the system was in. */
+  private ValidatedRun undecided(Outcome outcome) {
+    return result(
+        Verdict.INCONCLUSIVE,
+        outcome,
+        Optional.empty(),
+        undefined.map(
+            why ->
+                ValidationReason.UNDEFINED_VALUE.with(
+                    why + ". Give the definition a value in every state, for example with IF")));
   }
 
   private static Outcome unsearched() {

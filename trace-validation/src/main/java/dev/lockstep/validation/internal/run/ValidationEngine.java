@@ -78,11 +78,12 @@ public final class ValidationEngine {
     EventLineIndex lines = new EventLineIndex(spec);
     List<CheckedSource> checked =
         sources.stream().map(source -> new CheckedSource(source, spec, lines)).toList();
-    checked.getFirst().check(header);
+
     TraceHeader spelled = header;
     for (TraceSource source : sources) {
       spelled = new EnumSpelling(source, spec).apply(spelled);
     }
+    spelled = checked.getFirst().check(spelled);
 
     try (CallOrder calls = CheckedSource.attachCallOrder(checked)) {
       Schedule schedule =
@@ -102,14 +103,11 @@ public final class ValidationEngine {
       throws TraceException, SpecException {
     EventLineIndex lines = new EventLineIndex(spec);
     CheckedSource checked = new CheckedSource(source, spec, lines);
-    checked.check(header);
+    TraceHeader spelled = checked.check(new EnumSpelling(source, spec).apply(header));
     CallOrder calls = CheckedSource.attachCallOrder(List.of(checked));
     try (calls) {
       return new EventExplainer(spec, observations, options, lines)
-          .explain(
-              number,
-              new Line(checked),
-              starts(source, new EnumSpelling(source, spec).apply(header)));
+          .explain(number, new Line(checked), starts(source, spelled, observations));
     }
   }
 
@@ -118,7 +116,8 @@ public final class ValidationEngine {
     return sources.stream().allMatch(source -> ReaderStates.of(source).hasTimes);
   }
 
-  List<SpecState> starts(TraceSource source, TraceHeader header) throws TraceException {
+  List<SpecState> starts(TraceSource source, TraceHeader header, Observations observations)
+      throws TraceException {
     List<SpecState> starts = observations.starts(header, initialStates);
     if (starts.isEmpty()
         && !initialStates.isEmpty()

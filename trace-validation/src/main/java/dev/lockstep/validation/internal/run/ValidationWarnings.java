@@ -2,6 +2,7 @@ package dev.lockstep.validation.internal.run;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.search.internal.calls.CallOrder;
 import dev.lockstep.tlc.Spec;
@@ -74,9 +75,13 @@ final class ValidationWarnings {
   private void addUnobserved(List<Diagnostic> warnings, Outcome outcome, boolean isComplete) {
     SortedSet<String> observed = new TreeSet<>();
     sources.forEach(source -> observed.addAll(source.observed()));
+    DefinedPlaces places = new DefinedPlaces(spec);
     List<String> never =
         spec.variables().stream()
-            .filter(variable -> !observed.contains(variable))
+            .filter(
+                variable ->
+                    observed.stream()
+                        .noneMatch(name -> places.variablesOf(name).contains(variable)))
             .sorted()
             .toList();
     // The variables of a spec that is written for logs only record the events, so no program needs
@@ -88,6 +93,10 @@ final class ValidationWarnings {
           ValidationWarning.UNOBSERVED_VARIABLES.with(
               "never observed, so anything goes for: " + String.join(", ", never)));
     }
+    places
+        .onlyThroughDefinitions(observed)
+        .map(ValidationWarning.UNOBSERVED_VARIABLES::with)
+        .ifPresent(warnings::add);
     if (sources.stream().noneMatch(CheckedSource::hasNamedAction)) {
       warnings.add(
           ValidationWarning.UNNAMED_ACTIONS.with(

@@ -1,14 +1,14 @@
 package dev.lockstep.validation.internal.source;
 
-import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.DerivedSource;
 import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.mapping.internal.translation.EnumSpelling;
 import dev.lockstep.observation.internal.SpecWithLatitude;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.search.internal.calls.CallOrder;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.Activity;
-import dev.lockstep.trace.Claim;
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -16,7 +16,6 @@ import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.internal.omission.ReportsOmissions;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,8 +23,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A source of events that checks that every logged variable exists in the spec. It also records
- * which variables appear in the log, and whether any event gives the name of its action.
+ * A source of events that checks that every logged place exists in the spec. It also records which
+ * variables appear in the log, and whether any event gives the name of its action.
  */
 public final class CheckedSource extends DerivedSource implements ReportsOmissions {
 
@@ -35,6 +34,7 @@ public final class CheckedSource extends DerivedSource implements ReportsOmissio
   private boolean hasNamedAction;
   private long events;
   private final EnumSpelling enums;
+  private final DefinedPlaces places;
   private Optional<CallOrder> calls = Optional.empty();
   private Optional<TraceException> readFailure = Optional.empty();
 
@@ -43,6 +43,7 @@ public final class CheckedSource extends DerivedSource implements ReportsOmissio
     this.lines = lines;
     this.spec = spec;
     this.enums = new EnumSpelling(source, spec);
+    this.places = new DefinedPlaces(spec);
   }
 
   /** Returns the order of the calls in {@code logs}, and attaches it to the first of them. */
@@ -61,12 +62,25 @@ public final class CheckedSource extends DerivedSource implements ReportsOmissio
     return type == CallOrder.class ? calls.map(type::cast) : source.attachment(type);
   }
 
-  /** Checks the variables of a header. */
-  public void check(TraceHeader header) throws TraceException {
-    check(header.line(), header.state().keySet());
+  /** Checks the places of a header, and returns it with those of definitions resolved. */
+  public TraceHeader check(TraceHeader header) throws TraceException {
+    TraceHeader resolved = resolve(places, header, this);
     // Start values are assumed and not compared, so they do not count as observed.
-    for (Place place : header.start().keySet()) {
-      check(header.line(), place.variable());
+    resolved.state().keySet().forEach(this::observe);
+    return resolved;
+  }
+
+  /** Resolves the places of a header, and reports a wrong one as an error of its log. */
+  public static TraceHeader resolve(DefinedPlaces places, TraceHeader header, TraceSource log)
+      throws TraceException {
+    try {
+      header
+          .start()
+          .keySet()
+          .forEach(place -> places.requireVariable(place.variable(), "a start value"));
+      return header.withState(places.resolve(header.state()));
+    } catch (IllegalArgumentException e) {
+      throw LogErrors.at(log.name(), header.line(), String.valueOf(e.getMessage()));
     }
   }
 
@@ -76,19 +90,16 @@ public final class CheckedSource extends DerivedSource implements ReportsOmissio
     Optional<TraceEvent> next = read();
     Activity.enter("an event was validated");
     if (next.isPresent()) {
-      TraceEvent event = enums.apply(next.get());
+      TraceEvent event = resolve(places, enums.apply(next.get()), this);
       next = Optional.of(event);
       if (!event.state().isEmpty()) {
-        check(event.line(), event.state().keySet());
+        event.state().keySet().forEach(this::observe);
       }
       if (!event.claims().isEmpty()) {
-        check(event.line(), event.claims().stream().map(Claim::place).toList());
+        event.claims().forEach(claim -> observe(claim.place()));
       }
       if (!event.delta().isEmpty()) {
-        for (String variable : event.delta().keySet()) {
-          check(event.line(), variable);
-          observed.add(variable);
-        }
+        observed.addAll(event.delta().keySet());
       }
       lines.add(event);
       events++;
@@ -119,27 +130,21 @@ public final class CheckedSource extends DerivedSource implements ReportsOmissio
     return readFailure;
   }
 
-  private void check(int line, Collection<Place> places) throws TraceException {
-    for (Place place : places) {
-      check(line, place.variable());
-      observed.add(place.variable());
+  /** Resolves the places of an event, and reports a wrong one as an error of its log. */
+  public static TraceEvent resolve(DefinedPlaces places, TraceEvent event, TraceSource log)
+      throws TraceException {
+    try {
+      return places.resolve(event);
+    } catch (IllegalArgumentException e) {
+      throw LogErrors.at(log.name(), event.line(), String.valueOf(e.getMessage()));
     }
   }
 
-  private void check(int line, String name) throws TraceException {
-    if (!spec.variables().contains(name)) {
-      throw LogErrors.at(
-          name(),
-          line,
-          "the spec "
-              + spec.module()
-              + " has no variable "
-              + name
-              + Nearest.hint(name, spec.variables()));
-    }
+  private void observe(Place place) {
+    observed.add(Application.nameIn(place.variable()));
   }
 
-  /** Returns the variables that were observed. */
+  /** Returns the variables and definitions that were observed. */
   public SortedSet<String> observed() {
     return observed;
   }

@@ -13,6 +13,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.definitions.Definitions;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.Guards;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
@@ -109,6 +110,11 @@ public abstract class ForwardingSpec implements InspectableSpec {
   @Override
   public ActionNames actionNames() {
     return ActionNames.of(reference);
+  }
+
+  @Override
+  public Definitions definitions() {
+    return ((InspectableSpec) reference).definitions();
   }
 
   @Override

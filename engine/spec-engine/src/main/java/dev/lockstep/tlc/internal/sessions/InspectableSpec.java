@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.sessions;
 
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.internal.definitions.Definitions;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,9 @@ public interface InspectableSpec extends Spec {
 
   /** Returns the operators that the next-state relation reaches. */
   ActionNames actionNames();
+
+  /** Returns the definitions whose values can be observed. */
+  Definitions definitions();
 
   /** Returns the conditions that the configuration requires of a run. */
   Requirements requirements();

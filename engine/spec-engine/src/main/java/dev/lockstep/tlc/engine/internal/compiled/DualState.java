@@ -76,7 +76,7 @@ public final class DualState implements SpecState, InterpretedState.Convertible 
   @Override
   public TlaValue get(String variable) {
     Value[] known = vector;
-    return known == null
+    return known == null || !states.spec.isVariable(variable)
         ? toInterpreted().get(variable)
         : states.values.toTla(known[states.index(variable)]);
   }

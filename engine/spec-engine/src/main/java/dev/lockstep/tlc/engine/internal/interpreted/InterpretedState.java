@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.interpreted;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.value.TlaValue;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,13 @@ public final class InterpretedState implements SpecState {
 
   @Override
   public TlaValue get(String variable) {
-    return spec.values().fromTlc(value(spec.slot(variable)));
+    Optional<TlaValue> computed =
+        spec.isVariable(variable)
+            ? Optional.empty()
+            : spec.stateFunctions().evaluate(variable, state);
+    return computed.isPresent()
+        ? computed.get()
+        : spec.values().fromTlc(value(spec.slot(variable)));
   }
 
   @Override

@@ -84,6 +84,7 @@ public final class LoadedSpec {
   private final ConstantEvaluator constantEvaluator;
   private final SortedMap<String, TlaValue> constants;
   private final Map<String, ModelValue> modelValues;
+  private final StateFunctions stateFunctions = new StateFunctions(this);
   private boolean comparesWholeStates;
   private final EvaluationLock lock;
   private final Optional<StateAlias> alias;
@@ -317,6 +318,14 @@ public final class LoadedSpec {
   public UniqueString[] slots() {
     lock.checkOpen();
     return slots;
+  }
+
+  public StateFunctions stateFunctions() {
+    return stateFunctions;
+  }
+
+  public boolean isVariable(String name) {
+    return slotOf.containsKey(name);
   }
 
   public int slot(String variable) {

@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.reads;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
@@ -22,7 +23,7 @@ import tlc2.value.impl.LazyValue;
 /**
  * Finds all variables that occur in a formula, for formulas that {@link ReadTracer} cannot trace.
  */
-final class WholeVariableReads {
+public final class WholeVariableReads {
 
   private record Visit(SemanticNode node, Context context) {}
 
@@ -33,6 +34,13 @@ final class WholeVariableReads {
   WholeVariableReads(FastTool tool, Consumer<String> variables) {
     this.tool = tool;
     this.variables = variables;
+  }
+
+  /** Returns the variables that occur in a definition, or in what replaces it. */
+  public static Set<String> of(FastTool tool, OpDefNode definition) {
+    Set<String> found = new TreeSet<>();
+    new WholeVariableReads(tool, found::add).symbol(definition, Context.Empty);
+    return found;
   }
 
   void visit(@Nullable SemanticNode node, Context context) {

@@ -122,6 +122,12 @@ public final class SymmetryDetection {
     return dependencies.obstacle();
   }
 
+  /** Adds a definition that must not distinguish the atoms either, and returns this detection. */
+  public SymmetryDetection including(OpDefNode definition) {
+    dependencies.add(definition);
+    return this;
+  }
+
   public Interchangeable find() {
     SortedSet<TlaValue> atoms = new TreeSet<>(TlaValue.ORDER);
     constants.forEach(constant -> atoms.addAll(constant.atoms()));

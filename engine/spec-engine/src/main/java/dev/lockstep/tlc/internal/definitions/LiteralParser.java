@@ -1,4 +1,4 @@
-package dev.lockstep.trace.internal;
+package dev.lockstep.tlc.internal.definitions;
 
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayDeque;
