@@ -1,5 +1,6 @@
 package dev.lockstep.search;
 
+import dev.lockstep.search.internal.VisitedStates;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayDeque;
@@ -109,7 +110,7 @@ final class HiddenBoundEscalation {
     try {
       for (Outcome.Reached start : from.reached()) {
         for (Schedule.Next next : schedule.next(start.cut())) {
-          VisitedStates reached = new VisitedStates();
+          VisitedStates<Node> reached = Node.noneVisited();
           Deque<Series> open = new ArrayDeque<>();
           start.nodes().stream()
               .filter(Node::isSound)

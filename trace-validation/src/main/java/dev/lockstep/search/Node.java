@@ -1,5 +1,6 @@
 package dev.lockstep.search;
 
+import dev.lockstep.search.internal.VisitedStates;
 import dev.lockstep.symmetry.Permutation;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecState;
@@ -61,6 +62,10 @@ public final class Node {
       milestone.parent = null;
       milestone.milestone = null;
     }
+  }
+
+  static VisitedStates<Node> noneVisited() {
+    return new VisitedStates<>(Node::searchState, Node::isSound);
   }
 
   static Node initial(SpecState state, @Nullable Broken broken) {

@@ -4,7 +4,10 @@ import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.search.internal.EventEvaluationException;
+import dev.lockstep.search.internal.HiddenClosure;
+import dev.lockstep.search.internal.HiddenFilter;
 import dev.lockstep.search.internal.ViolationListener;
+import dev.lockstep.search.internal.VisitedStates;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
@@ -16,7 +19,6 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -102,7 +104,7 @@ final class NodeExpander {
     this.options = options;
     this.meter = meter;
     this.unsupported = new UnsupportedSteps(spec);
-    this.hiddenActions = new HiddenFilter(options.hidden());
+    this.hiddenActions = new HiddenFilter(options.hidden().actions());
     this.latitude =
         spec instanceof SpecWithLatitude wider ? new LatitudeSteps(wider, observations) : null;
     this.openChoices =
@@ -115,18 +117,6 @@ final class NodeExpander {
    */
   Optional<OpenChoices> openChoices() {
     return Optional.ofNullable(openChoices);
-  }
-
-  private record HiddenFilter(Hidden hidden) implements ActionFilter {
-    @Override
-    public boolean wantsName(String name) {
-      return hidden.actions().contains(name);
-    }
-
-    @Override
-    public boolean wants(String name, List<TlaValue> arguments) {
-      return wantsName(name);
-    }
   }
 
   /**
@@ -269,19 +259,21 @@ final class NodeExpander {
       return List.of(node);
     }
     hasTiedSteps = true;
-    long max = (long) event.tied().max() + extraTiedSteps;
-    VisitedStates reached = new VisitedStates();
-    reached.add(node);
     List<Node> all = new ArrayList<>(List.of(node));
-    int from = 0;
-    for (int steps = 0; steps < max && from < all.size(); steps++) {
-      List<Node> last = List.copyOf(all.subList(from, all.size()));
-      from = all.size();
-      for (LoggedCall call : event.tied().calls()) {
-        all.addAll(takeHiddenStep(last, new EventFilter(call), event, number, reached));
-      }
-    }
-    wasCutOff |= from < all.size();
+    boolean isComplete =
+        HiddenClosure.extend(
+            all,
+            Node.noneVisited(),
+            (long) event.tied().max() + extraTiedSteps,
+            Integer.MAX_VALUE,
+            (last, reached) -> {
+              List<Node> found = new ArrayList<>();
+              for (LoggedCall call : event.tied().calls()) {
+                found.addAll(takeHiddenStep(last, new EventFilter(call), event, number, reached));
+              }
+              return found;
+            });
+    wasCutOff |= !isComplete;
     return all;
   }
 
@@ -420,16 +412,14 @@ final class NodeExpander {
     if (options.hidden().isNone()) {
       return;
     }
-    VisitedStates reached = new VisitedStates();
-    nodes.forEach(reached::add);
-    List<Node> last = List.copyOf(nodes);
-    for (int steps = 0;
-        steps < options.hidden().max() && !last.isEmpty() && nodes.size() < limit;
-        steps++) {
-      last = takeHiddenStep(last, event, number, reached);
-      nodes.addAll(last.subList(0, Math.min(last.size(), limit - nodes.size())));
-    }
-    wasCutOff |= !last.isEmpty();
+    boolean isComplete =
+        HiddenClosure.extend(
+            nodes,
+            Node.noneVisited(),
+            options.hidden().max(),
+            limit,
+            (last, reached) -> takeHiddenStep(last, event, number, reached));
+    wasCutOff |= !isComplete;
   }
 
   /**
@@ -439,7 +429,7 @@ final class NodeExpander {
    *     to it
    */
   List<Node> takeHiddenStep(
-      Collection<Node> nodes, TraceEvent event, long number, VisitedStates reached)
+      Collection<Node> nodes, TraceEvent event, long number, VisitedStates<Node> reached)
       throws SpecException, OutOfBudgetException {
     return takeHiddenStep(nodes, hiddenActions, event, number, reached);
   }
@@ -449,7 +439,7 @@ final class NodeExpander {
       ActionFilter actions,
       TraceEvent event,
       long number,
-      VisitedStates reached)
+      VisitedStates<Node> reached)
       throws SpecException, OutOfBudgetException {
     List<Node> found = new ArrayList<>();
     for (Node node : nodes) {
@@ -469,7 +459,7 @@ final class NodeExpander {
       ActionFilter actions,
       TraceEvent event,
       long number,
-      VisitedStates reached,
+      VisitedStates<Node> reached,
       List<Node> found)
       throws SpecException, OutOfBudgetException {
     List<SpecStep> steps = spec.successors(node.searchState(), actions);

@@ -1,5 +1,6 @@
 package dev.lockstep.search;
 
+import dev.lockstep.search.internal.VisitedStates;
 import dev.lockstep.tlc.SpecException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ final class SearchBranch {
   private final int depth;
   private final List<Schedule.Next> events;
   private final Deque<SearchMove> untriedMoves = new ArrayDeque<>(1);
-  private @Nullable VisitedStates reached;
+  private @Nullable VisitedStates<Node> reached;
   private @Nullable SearchMove firstMove;
   private List<Node> sources;
   private int hiddenSteps;
@@ -158,9 +159,9 @@ final class SearchBranch {
 
   /** Advances the source nodes by one more hidden step. */
   private void takeHiddenStep(SearchMove here) throws SpecException, OutOfBudgetException {
-    VisitedStates before = reached;
+    VisitedStates<Node> before = reached;
     if (before == null) {
-      before = new VisitedStates();
+      before = Node.noneVisited();
       before.add(here.node());
       reached = before;
     }

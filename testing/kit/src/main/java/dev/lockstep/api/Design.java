@@ -277,7 +277,7 @@ public final class Design {
 
   /** Returns a test of the code, for setting options or replaying a failure. */
   public Drive driver(Supplier<?> drivers) {
-    return driver(setup -> drivers.get());
+    return new Drive(definition, drivers);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.Setup;
 import dev.lockstep.driver.internal.CodeThread;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
@@ -32,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A test that makes your code take the steps of a spec, and compares the two after each step.
@@ -77,6 +79,7 @@ public final class Drive {
     final Map<String, String> unsupported = new TreeMap<>();
     final Map<String, String> mayRefuse = new TreeMap<>();
     final Map<String, String> mayAccept = new TreeMap<>();
+    Declarations declared = Declarations.NONE;
     OptionalLong steps = OptionalLong.empty();
     OptionalInt maxLength = OptionalInt.empty();
     Duration stepTimeout = Duration.ofSeconds(5);
@@ -89,6 +92,11 @@ public final class Drive {
 
   Drive(Definition design, Function<Setup, ?> factory) {
     this(design, factory, settings -> {});
+  }
+
+  /** Creates a test of code that is not told its initial state, and so may begin in any. */
+  Drive(Definition design, Supplier<?> factory) {
+    this(design, setup -> factory.get(), settings -> settings.request.toldStart(false));
   }
 
   private Drive(Definition design, Function<Setup, ?> factory, Consumer<Settings> options) {
@@ -148,6 +156,38 @@ public final class Drive {
   /** Leaves out an action that the driver cannot cause. The result then has a warning. */
   public Drive unsupported(String action, String reason) {
     return with(settings -> settings.unsupported.put(action, reason));
+  }
+
+  /**
+   * Declares actions that the code takes by itself, as the last thread at a barrier opens it. Any
+   * call may then take any number of their steps, before or after its own, even if it is refused or
+   * blocks. The observed values decide which steps it took, and the invariants are checked on the
+   * way. A name may be that of any operator that a step belongs to.
+   *
+   * <p>These actions need no method. The actions under {@code hidden} in the design's mapping are
+   * internal too.
+   */
+  public Drive internal(String... actions) {
+    List<String> names = List.of(actions);
+    return with(settings -> settings.declared = settings.declared.withInternal(names));
+  }
+
+  /**
+   * Declares that the method for {@code action} may take a step of one of the other actions
+   * instead, as a commit may abort. The other actions need no method.
+   *
+   * <p>A method that returns {@code true} has taken its own action. One that refuses the step, by
+   * {@code false}, null or an exception in {@link Action#refusedBy}, has taken one of the others,
+   * or nothing if the spec forbids its own. A {@code void} method may have taken any of them, and a
+   * returned value fits each action that has a parameter for it.
+   *
+   * <p>A parameter of another action has the value of the parameter with the same name, or else in
+   * the same position. If it has no such counterpart, the code may choose its value.
+   */
+  public Drive mayEndAs(String action, String... others) {
+    Design.require(others.length > 0, "mayEndAs needs an action that " + action + " may end as");
+    Map<String, List<String>> endings = Map.of(action, List.of(others));
+    return with(settings -> settings.declared = settings.declared.withEndings(endings));
   }
 
   /** Lets the code refuse an action where the spec allows it. A path ends at such a step. */
@@ -239,6 +279,9 @@ public final class Drive {
   private Result execute(String verb, Consumer<Settings> plan) {
     Settings settings = new Settings();
     options.andThen(plan).accept(settings);
+    settings.declared =
+        settings.declared.withInternal(
+            Failures.unchecked(() -> design.mapping().hidden().actions()));
     settings.steps.ifPresent(settings.request::moreSteps);
     settings.maxLength.ifPresent(settings.request::maxLength);
     Budget budget =
@@ -250,6 +293,7 @@ public final class Drive {
             .request
             .budget(budget)
             .freedom(Freedom.of(settings.mayRefuse, settings.mayAccept))
+            .declare(settings.declared)
             .strict(design.strict())
             .build();
     return Failures.unchecked(
@@ -281,6 +325,8 @@ public final class Drive {
   }
 
   private TypedDriver driver(BoundedModel model, Settings settings) {
+    Map<String, String> exempt = new TreeMap<>(settings.unsupported);
+    settings.declared.needingNoCall().forEach(action -> exempt.put(action, "internal"));
     return new TypedDriver(
         factory,
         model.spec(),
@@ -288,7 +334,7 @@ public final class Drive {
             model.texts(),
             settings.timeOrigin,
             settings.absent.map(text -> StepScript.parseValue(text, model.spec().modelValues()))),
-        settings.unsupported);
+        exempt);
   }
 
   private Result resultOf(String verb, DriveResult found) throws SpecException {

@@ -3,6 +3,7 @@ package dev.lockstep.driver;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An adapter that lets Lockstep drive an implementation, one step of the spec at a time. Implement
@@ -66,6 +67,23 @@ public interface Driver extends AutoCloseable {
    * path takes these actions, and reports list them.
    */
   default Map<String, String> unsupported() {
+    return Map.of();
+  }
+
+  /**
+   * Returns the actions that the implementation may take by itself within any step, before or after
+   * the action that it was asked for. {@link #step} is not called for them.
+   */
+  default Set<String> internalActions() {
+    return Set.of();
+  }
+
+  /**
+   * Returns, for an action, the other actions as which its step may end, as a commit may abort.
+   * {@link #step} returns {@code false} in that case, and is not called for the other actions.
+   * Their parameters correspond by name, or else by position.
+   */
+  default Map<String, Set<String>> mayEndAs() {
     return Map.of();
   }
 

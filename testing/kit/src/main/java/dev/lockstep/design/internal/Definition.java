@@ -171,7 +171,7 @@ public final class Definition {
     return SpecWords.strings(sourceWithOptionalConfig());
   }
 
-  Mapping mapping() throws SpecException, IOException, TraceException {
+  public Mapping mapping() throws SpecException, IOException, TraceException {
     if (settings.mapping.isEmpty()) {
       return Mapping.NONE;
     }

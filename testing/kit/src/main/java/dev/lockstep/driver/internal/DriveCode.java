@@ -6,6 +6,9 @@ import dev.lockstep.common.internal.result.Diagnostic;
 public enum DriveCode implements Diagnostic.Code {
   /** A limit was reached, or the drive was interrupted. */
   BUDGET,
+  /** It is unknown whether the spec explains an answer of the code. */
+  UNDECIDED,
+
   /** No variable was observed, or no step was taken, so that <i>holds</i> means almost nothing. */
   VACUOUS,
   /** Some variables were never observed. */

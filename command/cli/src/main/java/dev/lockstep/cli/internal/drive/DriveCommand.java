@@ -23,6 +23,7 @@ import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.Rerun;
 import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveProgress;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.PipedImplementation;
@@ -30,6 +31,7 @@ import dev.lockstep.driver.internal.run.DriveJson;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.driver.internal.run.DriveResult;
 import dev.lockstep.driver.internal.run.ReplayResult;
+import dev.lockstep.mapping.Mapping;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.tlc.SpecException;
@@ -37,6 +39,7 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.Scenario;
+import dev.lockstep.trace.TraceException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,6 +158,29 @@ public final class DriveCommand implements Callable<Integer> {
   Map<String, String> mayAccept = Map.of();
 
   @Option(
+      names = "--hidden",
+      paramLabel = "ACTION",
+      split = ",",
+      description =
+          "Actions that the code takes by itself, within any step. The adapter is not asked for"
+              + " them.")
+  List<String> hidden = List.of();
+
+  @Option(
+      names = "--mapping",
+      paramLabel = "FILE",
+      description = "Treat the hidden actions of this mapping like those of --hidden.")
+  Optional<Path> mapping = Optional.empty();
+
+  @Option(
+      names = "--may-end-as",
+      paramLabel = "ACTION=OTHER,...",
+      description =
+          "Allow the code to take one of the other actions when it rejects this one, as a commit"
+              + " may abort. May be repeated.")
+  List<String> mayEndAs = List.of();
+
+  @Option(
       names = "--start-timeout",
       paramLabel = "SECONDS",
       description =
@@ -252,7 +278,7 @@ public final class DriveCommand implements Callable<Integer> {
     return Catalog.load().protocols().stream().anyMatch(known -> known.name().equals(word));
   }
 
-  private DriveRequest.Builder request() throws InputException {
+  private DriveRequest.Builder request() throws InputException, TraceException {
     rejectIf(moreSteps.orElse(0L) < 0, "--more-steps must not be negative");
     rejectIf(
         maxSteps.orElse(1L) < 1 || maxLength < 1,
@@ -266,9 +292,25 @@ public final class DriveCommand implements Callable<Integer> {
         .maxLength(maxLength)
         .seed(seed)
         .freedom(Freedom.of(mayRefuse, mayAccept))
+        .declare(declarations())
         .probe(!noForbiddenSteps)
         .keepGoing(keepGoing)
         .strict(strictness.isStrict());
+  }
+
+  private Declarations declarations() throws InputException, TraceException {
+    Declarations declared = Declarations.NONE.withInternal(hidden);
+    if (mapping.isPresent()) {
+      declared = declared.withInternal(Mapping.read(mapping.get()).hidden().actions());
+    }
+    for (String ending : mayEndAs) {
+      rejectIf(
+          !ending.matches("[^=,]+=[^=,]+(,[^=,]+)*"),
+          "--may-end-as needs ACTION=OTHER, such as Commit=Abort");
+      List<String> names = List.of(ending.split("[=,]", -1));
+      declared = declared.withEndings(Map.of(names.getFirst(), names.subList(1, names.size())));
+    }
+    return declared;
   }
 
   private CommandLine commandLine(List<String> command) throws InputException {

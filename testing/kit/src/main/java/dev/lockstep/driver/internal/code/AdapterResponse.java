@@ -1,6 +1,7 @@
 package dev.lockstep.driver.internal.code;
 
 import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.trace.JsonLine;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
@@ -8,6 +9,7 @@ import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,6 +25,9 @@ final class AdapterResponse {
 
   /** The actions that the command cannot trigger, with reasons, in the response to hello. */
   final SortedMap<String, String> unsupported = new TreeMap<>();
+
+  /** The internal actions and the other endings of calls, in the response to hello. */
+  Declarations declarations = Declarations.NONE;
 
   /** Whether the command supports the request "enabled", in the response to hello. */
   boolean saysEnabled;
@@ -75,6 +80,12 @@ final class AdapterResponse {
       case "name" -> line.string(field);
       case "unsupported" ->
           line.object(field, action -> unsupported.put(action, line.string(action)));
+      case "internal" -> declarations = declarations.withInternal(names(line, field));
+      case "mayEndAs" ->
+          line.object(
+              field,
+              action ->
+                  declarations = declarations.withEndings(Map.of(action, names(line, action))));
       case "accepted" -> accepted = Optional.of(line.truth(field));
       case "applicable" -> applicable = line.truth(field);
       case "error" -> error = Optional.of(line.string(field));
@@ -102,6 +113,12 @@ final class AdapterResponse {
       }
       default -> throw malformed(line, "the protocol has no field \"" + field + "\" in an answer");
     }
+  }
+
+  private static List<String> names(JsonLine line, String field) throws TraceException {
+    List<String> names = new ArrayList<>();
+    line.array(field, index -> names.add(line.string(field)));
+    return names;
   }
 
   private List<LoggedCall> calls(JsonLine line) throws TraceException {

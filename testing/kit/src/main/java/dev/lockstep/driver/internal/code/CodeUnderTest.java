@@ -1,6 +1,7 @@
 package dev.lockstep.driver.internal.code;
 
 import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.trace.LoggedCall;
@@ -55,6 +56,9 @@ public interface CodeUnderTest extends AutoCloseable {
   default Optional<TypedSteps> typed() {
     return Optional.empty();
   }
+
+  /** Returns what the driver or the command itself says about the steps within its calls. */
+  Declarations declarations();
 
   /** Returns the actions that cannot be triggered, with reasons. */
   Map<String, String> unsupported();

@@ -7,6 +7,7 @@ import dev.lockstep.driver.Setup;
 import dev.lockstep.driver.Step;
 import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.CodeThread;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.PlainValues;
@@ -90,6 +91,13 @@ public final class JavaImplementation implements CodeUnderTest {
   public void open(TraceHeader header, SortedMap<String, TlaValue> values, Set<String> texts) {
     constants = PlainValues.all(values);
     converter = new ObservedValues(texts);
+  }
+
+  @Override
+  public Declarations declarations() {
+    return Declarations.NONE
+        .withInternal(driver().internalActions())
+        .withEndings(driver().mayEndAs());
   }
 
   @Override

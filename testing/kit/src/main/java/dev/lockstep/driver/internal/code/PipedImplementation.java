@@ -2,6 +2,7 @@ package dev.lockstep.driver.internal.code;
 
 import dev.lockstep.driver.CommandLine;
 import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
@@ -28,6 +29,7 @@ public final class PipedImplementation implements CodeUnderTest {
   private @Nullable DriveProcess process;
   private @Nullable TraceHeader header;
   private Map<String, String> unsupported = Map.of();
+  private Declarations declarations = Declarations.NONE;
   private boolean saysEnabled;
 
   public PipedImplementation(CommandLine command) {
@@ -39,6 +41,11 @@ public final class PipedImplementation implements CodeUnderTest {
       throws DriverException, CodeFailure {
     header = named;
     ensureRunning();
+  }
+
+  @Override
+  public Declarations declarations() {
+    return declarations;
   }
 
   @Override
@@ -145,6 +152,7 @@ public final class PipedImplementation implements CodeUnderTest {
                 + ", the version of the protocol");
       }
       unsupported = hello.unsupported;
+      declarations = hello.declarations;
       saysEnabled = hello.saysEnabled;
       return started;
     } catch (CodeFailure e) {

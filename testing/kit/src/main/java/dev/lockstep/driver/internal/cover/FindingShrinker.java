@@ -46,12 +46,13 @@ final class FindingShrinker {
 
   private final TrialContext context;
   private final StateGraph graph;
+  private final GraphIndex index;
   private final CodeUnderTest code;
 
   /** The action whose differences count, or empty if all count. */
   private final String onlyAction;
 
-  private TrialWalk lastFound;
+  private int lastState = GraphIndex.NONE;
   private long start = System.nanoTime();
 
   /**
@@ -59,9 +60,14 @@ final class FindingShrinker {
    *
    * @param onlyAction the action whose differences count, or empty if all count
    */
-  FindingShrinker(TrialContext context, StateGraph graph, CodeUnderTest code, String onlyAction) {
+  FindingShrinker(
+      TrialContext context,
+      StateGraph graph,
+      GraphIndex index,
+      CodeUnderTest code,
+      String onlyAction) {
     this.context = context;
-    this.lastFound = new TrialWalk(context, code);
+    this.index = index;
     this.onlyAction = onlyAction;
     this.graph = graph;
     this.code = code;
@@ -71,7 +77,7 @@ final class FindingShrinker {
    * A run to try: its initial state, its steps, and whether it ends by asking for the enabled
    * steps.
    */
-  private record Candidate(int start, List<ActionCall> calls, boolean asksEnabled) {}
+  private record Run(int start, List<ActionCall> calls, boolean asksEnabled) {}
 
   /** Returns the finding with the shortest run that can be found. */
   Finding shortest(TrialWalk walk, Finding found) throws DriverException, SpecException {
@@ -81,7 +87,7 @@ final class FindingShrinker {
       found.action().ifPresent(calls::add);
     }
     int first = walk.firstState();
-    Candidate same = new Candidate(first, calls, asksEnabled);
+    Run same = new Run(first, calls, asksEnabled);
     Optional<Finding> again = attempt(same);
     if (again.isEmpty()) {
       return Findings.notRepeated(found);
@@ -93,6 +99,10 @@ final class FindingShrinker {
     }
     if (best.kind() == Kind.INITIAL_STATE || best.kind() == Kind.TIMED_OUT) {
       return best;
+    }
+    if (!context.followsPaths()) {
+      // The paths of the graph are not sequences of calls.
+      return removeSteps(best, same);
     }
     Optional<Finding> nearest = searchShortestPaths(best, asksEnabled);
     if (nearest.isPresent()) {
@@ -110,21 +120,21 @@ final class FindingShrinker {
    */
   private boolean dependsOnHiddenState(Finding finding, boolean asksEnabled)
       throws DriverException, SpecException {
-    if (lastFound.belief().size() != 1) {
+    if (lastState == GraphIndex.NONE) {
       // The state of the spec is ambiguous.
       return false;
     }
-    int state = lastFound.belief().first();
-    TrialWalk walk = new TrialWalk(context, code);
+    int state = lastState;
+    TrialWalk walk = new TrialWalk(context, code, startOf(state));
     try {
-      walk.start(graph.startOf(state));
+      walk.start();
       for (int edge : graph.shortestPath(state)) {
         if (walk.isLeftOpen()) {
           return false;
         }
         walk.take(graph.call(edge));
       }
-      if (walk.isLeftOpen() || !walk.belief().equals(Set.of(state))) {
+      if (walk.isLeftOpen() || index.position(walk) != state) {
         // The code chose another outcome along the path, and is in a different state.
         return false;
       }
@@ -139,6 +149,10 @@ final class FindingShrinker {
     }
   }
 
+  private int startOf(int state) {
+    return index.start(graph.startOf(state));
+  }
+
   private boolean isRelevant(ActionCall call) {
     return onlyAction.isEmpty() || call.name().equals(onlyAction);
   }
@@ -148,10 +162,10 @@ final class FindingShrinker {
   }
 
   /** Takes the steps of a candidate, and returns the difference that they show, if any. */
-  private Optional<Finding> attempt(Candidate candidate) throws DriverException, SpecException {
-    TrialWalk walk = new TrialWalk(context, code);
+  private Optional<Finding> attempt(Run candidate) throws DriverException, SpecException {
+    TrialWalk walk = new TrialWalk(context, code, candidate.start());
     try {
-      walk.start(candidate.start());
+      walk.start();
       for (ActionCall call : candidate.calls()) {
         if (walk.isLeftOpen()) {
           return Optional.empty();
@@ -166,7 +180,7 @@ final class FindingShrinker {
       if (!e.finding().action().map(this::isRelevant).orElse(onlyAction.isEmpty())) {
         return Optional.empty();
       }
-      lastFound = walk;
+      lastState = index.position(walk);
       return Optional.of(e.finding());
     }
   }
@@ -189,7 +203,7 @@ final class FindingShrinker {
       }
       Optional<Finding> found =
           asksEnabled
-              ? attempt(new Candidate(graph.startOf(state), path, true))
+              ? attempt(new Run(startOf(state), path, true))
               : forbidden ? tryForbiddenSteps(state, path) : tryAllowedSteps(state, path);
       if (found.isEmpty()
           && forbidden
@@ -213,11 +227,10 @@ final class FindingShrinker {
     for (int edge = graph.firstEdge(state); edge < graph.endOfEdges(state); edge++) {
       calls.add(graph.call(edge));
     }
-    calls.addAll(context.beyondBounds(state));
+    calls.addAll(index.beyondGraph(index.state(state)));
     calls.removeIf(call -> !isRelevant(call));
     for (ActionCall call : calls) {
-      Optional<Finding> found =
-          attempt(new Candidate(graph.startOf(state), plus(path, call), false));
+      Optional<Finding> found = attempt(new Run(startOf(state), plus(path, call), false));
       if (found.isPresent()) {
         return found;
       }
@@ -228,18 +241,18 @@ final class FindingShrinker {
   /** Tries all forbidden steps in one walk, and then repeats the one that differs on its own. */
   private Optional<Finding> tryForbiddenSteps(int state, List<ActionCall> path)
       throws DriverException, SpecException {
-    Set<ActionCall> allowed = context.allowed(Set.of(state));
+    Set<ActionCall> allowed = context.allowed(index.state(state));
     List<ActionCall> tried = new ArrayList<>(path);
-    for (ActionCall call : context.universe()) {
+    for (ActionCall call : context.callsToTry()) {
       if (isRelevant(call) && context.forbids(call, allowed)) {
         tried.add(call);
       }
     }
-    Optional<Finding> found = attempt(new Candidate(graph.startOf(state), tried, false));
+    Optional<Finding> found = attempt(new Run(startOf(state), tried, false));
     Optional<ActionCall> last = found.flatMap(Finding::action);
     return last.isEmpty()
         ? Optional.empty()
-        : attempt(new Candidate(graph.startOf(state), plus(path, last.get()), false));
+        : attempt(new Run(startOf(state), plus(path, last.get()), false));
   }
 
   private static List<ActionCall> plus(List<ActionCall> path, ActionCall call) {
@@ -249,8 +262,7 @@ final class FindingShrinker {
   }
 
   /** Removes steps from a run: first all refused steps, then ever smaller blocks of steps. */
-  private Finding removeSteps(Finding found, Candidate candidate)
-      throws DriverException, SpecException {
+  private Finding removeSteps(Finding found, Run candidate) throws DriverException, SpecException {
     Finding best = found;
     List<ActionCall> calls = callsOf(found, candidate.asksEnabled());
     Optional<Finding> without =
@@ -280,8 +292,8 @@ final class FindingShrinker {
     return best;
   }
 
-  private static Candidate withCalls(Candidate candidate, List<ActionCall> calls) {
-    return new Candidate(candidate.start(), calls, candidate.asksEnabled());
+  private static Run withCalls(Run candidate, List<ActionCall> calls) {
+    return new Run(candidate.start(), calls, candidate.asksEnabled());
   }
 
   /** Returns the steps of a run up to the difference, which may come before the candidate's end. */
@@ -298,7 +310,7 @@ final class FindingShrinker {
     List<ActionCall> calls = callsOf(finding, asksEnabled);
     finding.refusals().stream()
         .sorted(Comparator.reverseOrder())
-        .forEach(index -> calls.remove(index - 1));
+        .forEach(number -> calls.remove(number - 1));
     return calls;
   }
 }

@@ -2,9 +2,13 @@ package dev.lockstep.driver.internal.cover;
 
 import dev.lockstep.driver.TrialReport.Coverage;
 import dev.lockstep.driver.TrialReport.NotTaken;
+import dev.lockstep.driver.internal.judge.Candidate;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
+import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,19 +37,61 @@ final class GraphCoverage {
   /** The steps to avoid: optional steps that the code rejected, and steps with a difference. */
   final BitSet refused = new BitSet();
 
-  private final StateGraph graph;
+  /** The states that have a step out of the bounds of the model. */
+  final BitSet atBounds = new BitSet();
 
-  GraphCoverage(StateGraph graph) {
+  /** The states that count: those that the code can reach from where it starts. */
+  final BitSet counted = new BitSet();
+
+  private final StateGraph graph;
+  private final GraphIndex index;
+
+  GraphCoverage(StateGraph graph, GraphIndex index) {
     this.graph = graph;
+    this.index = index;
+    counted.set(0, graph.states());
+  }
+
+  /** Counts only the states that are reachable from {@code starts}. */
+  void countFrom(BitSet starts) {
+    counted.clear();
+    counted.or(starts);
+    Deque<Integer> open = new ArrayDeque<>(starts.stream().boxed().toList());
+    while (!open.isEmpty()) {
+      int state = open.remove();
+      for (int edge = graph.firstEdge(state); edge < graph.endOfEdges(state); edge++) {
+        if (!counted.get(graph.target(edge))) {
+          counted.set(graph.target(edge));
+          open.add(graph.target(edge));
+        }
+      }
+    }
+  }
+
+  /** Returns the number of steps from the states that count. */
+  long countedEdges() {
+    return counted.stream()
+        .mapToLong(state -> graph.endOfEdges(state) - graph.firstEdge(state))
+        .sum();
+  }
+
+  /** Marks the states and steps of the path that ends in a candidate. */
+  void recordPath(Candidate end) {
+    for (Optional<Candidate> at = Optional.of(end); at.isPresent(); at = at.get().parent()) {
+      Candidate step = at.get();
+      int to = index.number(step.state());
+      if (to != GraphIndex.NONE) {
+        visited.set(to);
+        step.parent().ifPresent(from -> recordStep(index.number(from.state()), step.call(), to));
+      }
+    }
   }
 
   /** Marks a step as taken, but only if its source and target states are both unambiguous. */
-  void recordStep(Set<Integer> before, ActionCall call, Set<Integer> after) {
-    if (before.size() == 1 && after.size() == 1) {
-      int from = before.iterator().next();
-      int to = after.iterator().next();
+  void recordStep(int from, ActionCall call, int to) {
+    if (from != GraphIndex.NONE) {
       for (int edge = graph.firstEdge(from); edge < graph.endOfEdges(from); edge++) {
-        if (graph.target(edge) == to && graph.call(edge).equals(call)) {
+        if (graph.target(edge) == to && index.isOnEdge(call, edge)) {
           taken.set(edge);
         }
       }
@@ -99,7 +145,7 @@ final class GraphCoverage {
     long[] all = new long[graph.calls().size()];
     long[] done = new long[all.length];
     for (int edge = 0; edge < graph.edges(); edge++) {
-      all[graph.callIndex(edge)]++;
+      all[graph.callIndex(edge)] += counted.get(graph.source(edge)) ? 1 : 0;
       if (taken.get(edge)) {
         done[graph.callIndex(edge)]++;
       }
@@ -124,6 +170,9 @@ final class GraphCoverage {
     for (int edge = taken.nextClearBit(0);
         edge < graph.edges();
         edge = taken.nextClearBit(edge + 1)) {
+      if (!counted.get(graph.source(edge))) {
+        continue;
+      }
       if (refused.get(edge)) {
         refusals++;
       } else if (ways.isReachable(graph.source(edge))) {

@@ -13,6 +13,7 @@ import dev.lockstep.driver.internal.DriveProgress;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.judge.FindingException;
 import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialRules;
 import dev.lockstep.driver.internal.judge.TrialWalk;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.paths.BoundedModel;
@@ -31,14 +32,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the code along paths that cover the state graph of a model, and tries the forbidden steps in
@@ -47,12 +48,11 @@ import java.util.function.Consumer;
 public final class GraphTrial {
 
   private static final String INTERRUPTED = "it was interrupted";
+  private static final String UNDECIDED = "an answer of the code could not be judged";
   private static final int RETRY_ROUNDS = 3;
 
   /** On the extra paths, a forbidden step is tried before one in this many steps. */
-  private static final int FORBIDDEN_STEP_RATE = 4;
-
-  private static final int NO_STEP = -1;
+  static final int FORBIDDEN_STEP_RATE = 4;
 
   private static final long MIN_EXTRA_STEPS = 2_000;
   private static final long MAX_EXTRA_STEPS = 100_000;
@@ -65,6 +65,7 @@ public final class GraphTrial {
   private final TrialContext context;
   private final StateGraph graph;
   private final StateGraph fullGraph;
+  private final GraphIndex index;
   private final GraphCoverage covered;
 
   /** The findings, keyed by the action that differs. Only the last one can have no action. */
@@ -77,27 +78,15 @@ public final class GraphTrial {
   private Optional<String> exhausted;
 
   /** The current or most recent walk. */
-  private TrialWalk walk;
-
-  /** Thrown when a budget runs out. */
-  private static final class BudgetExhaustedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    BudgetExhaustedException(String which) {
-      super(which);
-    }
-  }
+  private @Nullable TrialWalk current;
 
   /** Explores the model. */
   public GraphTrial(
-      BoundedModel model,
-      CodeUnderTest code,
-      TrialOptions options,
-      Consumer<DriveProgress> listener)
+      BoundedModel model, CodeUnderTest code, TrialRules rules, Consumer<DriveProgress> listener)
       throws SpecException {
     this.model = model;
     this.code = code;
-    this.options = options;
+    this.options = rules.options();
     this.listener = listener;
     Activity.enter("the states were explored");
     Spec spec = model.spec();
@@ -105,7 +94,7 @@ public final class GraphTrial {
         progress ->
             listener.accept(new DriveProgress("exploring the spec", 0, progress.edges(), 0));
     this.fullGraph = Explorer.explore(spec, options.exploration(), exploring);
-    Set<String> unsupported = code.unsupported().keySet();
+    Set<String> unsupported = rules.unsupported().keySet();
     if (unsupported.isEmpty()) {
       this.graph = fullGraph;
     } else if (spec.reduction().view() || !spec.reduction().permutations().isEmpty()) {
@@ -115,13 +104,12 @@ public final class GraphTrial {
     }
     Set<ActionCall> universe = new LinkedHashSet<>(fullGraph.calls());
     universe.addAll(graph.calls());
-    universe.removeIf(call -> unsupported.contains(call.name()));
-    this.context = TrialContext.of(model, code, graph, universe, options.freedom());
-    code.typed().ifPresent(driver -> driver.expect(universe));
-    this.covered = new GraphCoverage(graph);
+    this.context = TrialContext.ofGraph(model, code, rules, graph, universe);
+    code.typed().ifPresent(driver -> driver.expect(context.universe()));
+    this.index = new GraphIndex(context, graph);
+    this.covered = new GraphCoverage(graph, index);
     this.overheadNanos = System.nanoTime() - start;
     this.exhausted = graph.exhausted();
-    this.walk = new TrialWalk(context, code);
   }
 
   /** Computes the paths. An unbounded spec can have states that are too deep for any path. */
@@ -151,21 +139,12 @@ public final class GraphTrial {
   public DriveSummary run() throws DriverException, SpecException {
 
     Activity.enter("the code was driven");
-    Covering covering = covering();
     try {
-      for (Path path : covering.paths()) {
-        runPart(() -> follow(path));
+      if (context.followsPaths()) {
+        coverPaths();
+      } else {
+        exploreCalls();
       }
-      for (int attempt = 0; attempt < RETRY_ROUNDS; attempt++) {
-        retryUntakenSteps();
-      }
-      tryStepsBehindChoices();
-      probeRemainingStates();
-      if (options.probe()) {
-        tryBeyondBounds();
-      }
-      context.recordUntestedReads(options.probe());
-      walkExtraPaths();
     } catch (FindingException e) {
       Finding found = e.finding();
       if (isInterrupted() && found.kind() == Finding.Kind.CODE_FAILED) {
@@ -182,6 +161,82 @@ public final class GraphTrial {
     return summarize();
   }
 
+  private void coverPaths()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    for (Path path : covering().paths()) {
+      runPart(() -> follow(path));
+    }
+    for (int attempt = 0; attempt < RETRY_ROUNDS; attempt++) {
+      retryUntakenSteps();
+    }
+    tryStepsBehindChoices();
+    probeRemainingStates();
+    if (options.probe()) {
+      tryBeyondBounds();
+    }
+    context.recordUntestedReads(options.probe());
+    walkExtraPaths();
+  }
+
+  private void exploreCalls()
+      throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    if (graph.initialStates() == 0) {
+      return;
+    }
+    CallExplorer explorer =
+        new CallExplorer(context, options, index, covered, summary, new ExplorerHost());
+    try {
+      while (explorer.hasNext()) {
+        runPart(explorer::walkNext);
+      }
+      context.recordUntestedReads(options.probe());
+      long more = extraSteps();
+      Random random = new Random(options.seed());
+      long ways = 0;
+      long steps = 0;
+      while (ways < more && steps < more) {
+        long before = summary.steps;
+        runPart(() -> explorer.walkRandomly(random));
+        steps += summary.steps - before;
+        summary.otherWays = new OtherWaysTaken(++ways, steps, options.seed());
+        // Code that is not deterministic may have shown a new situation.
+        while (explorer.hasNext()) {
+          runPart(explorer::walkNext);
+        }
+      }
+    } finally {
+      explorer.finish(graph.initialStates());
+    }
+  }
+
+  private final class ExplorerHost implements CallExplorer.Host {
+    @Override
+    public TrialWalk begin(int first) throws FindingException, DriverException, SpecException {
+      return GraphTrial.this.begin(first);
+    }
+
+    @Override
+    public void countStep() throws BudgetExhaustedException {
+      GraphTrial.this.countStep();
+    }
+
+    @Override
+    public boolean hasDifference(ActionCall call) {
+      return differences.containsKey(call.name());
+    }
+  }
+
+  private TrialWalk begin(int first) throws FindingException, DriverException, SpecException {
+    TrialWalk started = new TrialWalk(context, code, first);
+    current = started;
+    started.start();
+    return started;
+  }
+
+  private TrialWalk walk() {
+    return Objects.requireNonNull(current);
+  }
+
   /** A part of the trial, which ends at a difference between code and spec. */
   private interface Part {
     void run() throws FindingException, DriverException, SpecException, BudgetExhaustedException;
@@ -192,6 +247,9 @@ public final class GraphTrial {
    */
   private void runPart(Part part)
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
+    if (context.isUndecided()) {
+      throw new BudgetExhaustedException(UNDECIDED);
+    }
     try {
       part.run();
     } catch (FindingException e) {
@@ -199,8 +257,9 @@ public final class GraphTrial {
       if (!options.keepGoing() || found.action().isEmpty() || isInterrupted()) {
         throw e;
       }
-      if (walk.belief().size() == 1) {
-        covered.recordRefused(walk.belief().first(), found.action().get());
+      int state = index.position(walk());
+      if (state != GraphIndex.NONE) {
+        covered.recordRefused(state, found.action().get());
       }
       if (!differences.containsKey(nameOf(found))) {
         differences.put(nameOf(found), shortest(found));
@@ -222,7 +281,8 @@ public final class GraphTrial {
     String only = options.keepGoing() ? nameOf(finding) : "";
     Activity.update(activity -> activity.setProvisional(finding));
     long before = System.nanoTime();
-    Finding shortest = new FindingShrinker(context, graph, code, only).shortest(walk, finding);
+    Finding shortest =
+        new FindingShrinker(context, graph, index, code, only).shortest(walk(), finding);
     overheadNanos += System.nanoTime() - before;
     return shortest;
   }
@@ -295,10 +355,10 @@ public final class GraphTrial {
   private void tryBeyondBounds()
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
     ShortestPathTree ways = new ShortestPathTree(graph, covered.notTakenYet());
-    for (int state = covered.visited.nextSetBit(0);
+    for (int state = covered.atBounds.nextSetBit(0);
         state >= 0;
-        state = covered.visited.nextSetBit(state + 1)) {
-      for (ActionCall call : context.beyondBounds(state)) {
+        state = covered.atBounds.nextSetBit(state + 1)) {
+      for (ActionCall call : index.beyondGraph(index.state(state))) {
         if (!differences.containsKey(call.name())) {
           Path path = pathTo(state, ways);
           int from = state;
@@ -311,23 +371,26 @@ public final class GraphTrial {
   private void tryBeyondBounds(int state, Path path, ActionCall call)
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
     follow(path);
-    if (walk.belief().equals(Set.of(state)) && !walk.isLeftOpen()) {
+    if (index.position(walk()) == state && !walk().isLeftOpen()) {
       countStep();
       summary.beyondTried++;
-      walk.take(call);
+      walk().take(call);
     }
+  }
+
+  private long extraSteps() {
+    if (options.moreSteps() != TrialOptions.BY_SIZE) {
+      return options.moreSteps();
+    }
+    return options.cover() == Cover.EDGES
+        ? Math.clamp(summary.steps / 2, MIN_EXTRA_STEPS, MAX_EXTRA_STEPS)
+        : 0;
   }
 
   /** Revisits the states along extra paths, because the code may depend on how it reached them. */
   private void walkExtraPaths()
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
-    long more = options.moreSteps();
-    if (more == TrialOptions.BY_SIZE) {
-      more =
-          options.cover() == Cover.EDGES
-              ? Math.clamp(summary.steps / 2, MIN_EXTRA_STEPS, MAX_EXTRA_STEPS)
-              : 0;
-    }
+    long more = extraSteps();
     if (more == 0 || graph.edges() == 0) {
       return;
     }
@@ -355,66 +418,65 @@ public final class GraphTrial {
    */
   private void followExtraPath(Path path, List<ActionCall> universe, Random random)
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
-    walk = new TrialWalk(context, code);
-    walk.start(path.start());
+    begin(index.start(path.start()));
     for (int planned : path.edges()) {
-      if (options.probe() && random.nextInt(FORBIDDEN_STEP_RATE) == 0) {
+      if (!walk().isLeftOpen() && options.probe() && random.nextInt(FORBIDDEN_STEP_RATE) == 0) {
         ActionCall call = universe.get(random.nextInt(universe.size()));
-        if (!differences.containsKey(call.name())
-            && context.forbids(call, context.allowed(walk.belief()))) {
+        if (!differences.containsKey(call.name()) && context.forbids(call, walk().allowed())) {
           countStep();
-          walk.take(call);
+          walk().take(call);
         }
       }
-      int edge = walk.isLeftOpen() ? NO_STEP : nextStep(planned, random);
-      if (edge == NO_STEP) {
+      Optional<ActionCall> next =
+          walk().isLeftOpen() ? Optional.empty() : nextStep(planned, random);
+      if (next.isEmpty()) {
         return;
       }
       countStep();
-      walk.take(graph.call(edge));
+      walk().take(next.get());
     }
   }
 
   /** Returns the planned step, or a random step if the code is in another state. */
-  private int nextStep(int planned, Random random) {
-    if (walk.belief().contains(graph.source(planned))) {
-      return planned;
+  private Optional<ActionCall> nextStep(int planned, Random random) throws SpecException {
+    Optional<ActionCall> call = index.call(walk(), planned);
+    int state = index.position(walk());
+    if (call.isPresent()
+        || state == GraphIndex.NONE
+        || graph.firstEdge(state) == graph.endOfEdges(state)) {
+      return call;
     }
-    int state = walk.belief().first();
-    int first = graph.firstEdge(state);
-    int count = graph.endOfEdges(state) - first;
-    if (walk.belief().size() > 1 || count == 0) {
-      return NO_STEP;
-    }
-    int edge = first + random.nextInt(count);
-    return covered.refused.get(edge) ? NO_STEP : edge;
+    int edge =
+        graph.firstEdge(state) + random.nextInt(graph.endOfEdges(state) - graph.firstEdge(state));
+    return covered.refused.get(edge) ? Optional.empty() : index.call(walk(), edge);
   }
 
   /** Walks a path until it ends or the code leaves it. */
   private void follow(Path path)
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
     summary.paths++;
-    walk = new TrialWalk(context, code);
-    walk.start(path.start());
+    begin(index.start(path.start()));
     checkCurrentState();
     for (int edge : path.edges()) {
-      if (!walk.belief().contains(graph.source(edge)) || walk.isLeftOpen()) {
+      Optional<ActionCall> planned =
+          walk().isLeftOpen() ? Optional.empty() : index.call(walk(), edge);
+      if (planned.isEmpty()) {
         return;
       }
       if (options.keepGoing() && covered.refused.get(edge)) {
         return;
       }
-      ActionCall call = graph.call(edge);
-      SortedSet<Integer> before = walk.belief();
+      ActionCall call = planned.get();
+      int before = index.position(walk());
       countStep();
-      if (before.size() == 1) {
-        covered.recordTried(before.first(), call);
+      if (before != GraphIndex.NONE) {
+        covered.recordTried(before, graph.call(edge));
       }
-      if (walk.take(call) == TrialWalk.StepOutcome.TAKEN) {
-        covered.recordStep(before, walk.lastCall(), walk.belief());
-      } else if (walk.isLeftOpen()) {
-        if (walk.isRefused() && before.size() == 1) {
-          covered.recordRefused(before.first(), call);
+      if (walk().take(call) == TrialWalk.StepOutcome.TAKEN) {
+        covered.recordStep(before, walk().lastCall(), index.position(walk()));
+      } else if (walk().isLeftOpen()) {
+        if (walk().isRefused() && before != GraphIndex.NONE) {
+          covered.recordRefused(before, graph.call(edge));
         }
         return;
       } else if (graph.target(edge) == graph.source(edge)) {
@@ -464,10 +526,10 @@ public final class GraphTrial {
 
   private void checkCurrentState()
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
-    if (walk.belief().size() != 1) {
+    int state = index.position(walk());
+    if (state == GraphIndex.NONE || walk().isLeftOpen()) {
       return;
     }
-    int state = walk.belief().first();
     covered.visited.set(state);
     if (!covered.asked.get(state)) {
       ask(state);
@@ -479,7 +541,7 @@ public final class GraphTrial {
 
   private void ask(int state) throws FindingException, DriverException, SpecException {
     try {
-      if (walk.askEnabled()) {
+      if (walk().askEnabled()) {
         covered.asked.set(state);
       }
     } catch (FindingException e) {
@@ -492,14 +554,15 @@ public final class GraphTrial {
   /** Tries every step that the spec forbids in a state. */
   private void probe(int state)
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
-    Set<ActionCall> allowed = context.allowed(Set.of(state));
-    for (ActionCall call : context.universe()) {
+    Set<ActionCall> allowed = walk().allowed();
+    covered.atBounds.set(state, !index.beyondGraph(walk().states().getFirst()).isEmpty());
+    for (ActionCall call : context.callsToTry()) {
       if (!context.forbids(call, allowed) || differences.containsKey(call.name())) {
         continue;
       }
       countStep();
       summary.forbiddenTried++;
-      switch (walk.take(call)) {
+      switch (walk().take(call)) {
         case WITHOUT_EFFECT -> summary.withoutEffect++;
         case NOT_APPLICABLE -> summary.notApplicable++;
         case TAKEN, REFUSED -> {}
@@ -518,14 +581,14 @@ public final class GraphTrial {
     }
     covered.discardReads(context.reads().unconfirmedActions());
     summary.states = covered.visited.cardinality();
-    summary.allStates = graph.states();
+    summary.allStates = covered.counted.cardinality();
     summary.edges = covered.taken.cardinality();
-    summary.allEdges = graph.edges();
+    summary.allEdges = covered.countedEdges();
     summary.notSupported = Math.max(0L, (long) fullGraph.edges() - graph.edges());
     summary.actions = actions();
     summary.forbiddenStates = covered.probed.cardinality();
     summary.enabledAsked = covered.asked.cardinality();
-    summary.unsupported = new TreeMap<>(code.unsupported());
+
     summary.cut = graph.exhausted().isPresent();
     summary.exhausted = exhausted;
     summary.elapsed = since(start);
@@ -538,10 +601,11 @@ public final class GraphTrial {
   private void warnOfUntakenActions() {
     Set<String> untaken = new TreeSet<>(covered.actions().keySet());
     untaken.removeAll(context.takenActions());
+    untaken.removeIf(action -> !context.isCallable(action));
     // These actions have warnings of their own.
     untaken.removeAll(context.leftOut().keySet());
     untaken.removeAll(context.reads().unconfirmedActions());
-    if (!untaken.isEmpty() && exhausted.isEmpty()) {
+    if (!untaken.isEmpty() && exhausted.isEmpty() && !context.isUndecided()) {
       summary.warnings.add(
           DriveCode.UNTAKEN_ACTION.with(
               "no path led the code to a step of %s, so that code was not tested"

@@ -2,11 +2,8 @@ package dev.lockstep.driver.internal.judge;
 
 import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.Finding.Kind;
-import dev.lockstep.observation.Difference;
-import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Makes changed copies of findings. */
@@ -57,25 +54,6 @@ public final class Findings {
         lines,
         isShortest,
         finding.outcomes(),
-        finding.aliases(),
-        finding.refusals());
-  }
-
-  public static Finding withOutcomes(
-      Finding finding, List<Map<String, TlaValue>> states, List<Difference> where) {
-    return new Finding(
-        finding.kind(),
-        finding.run(),
-        finding.action(),
-        where,
-        states.stream().findFirst(),
-        finding.observed(),
-        finding.falseConjunct(),
-        finding.allowed(),
-        finding.message(),
-        finding.details(),
-        finding.shortest(),
-        states,
         finding.aliases(),
         finding.refusals());
   }

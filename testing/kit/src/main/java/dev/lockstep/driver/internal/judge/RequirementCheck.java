@@ -16,49 +16,36 @@ import java.util.Optional;
  * Checks the invariants and safety properties of the user's configuration in the states and steps
  * that the code reaches.
  */
-public final class RequirementCheck {
+final class RequirementCheck {
 
   private final Requirements requirements;
-
-  private final boolean hasStepConditions;
 
   /** The first warning about each condition, keyed by the condition's description. */
   private final Map<String, String> undecided = new LinkedHashMap<>();
 
-  public RequirementCheck(BoundedModel model) {
+  RequirementCheck(BoundedModel model) {
     // Skip the models of the catalog: they have been checked, and some are meant to fail.
     this.requirements =
         model.isOfCatalog()
             ? new Requirements(List.of(), List.of())
             : Requirements.of(model.spec());
-    this.hasStepConditions =
-        requirements.conditions().stream().anyMatch(each -> each.scope() == Scope.EVERY_STEP);
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return requirements.conditions().isEmpty();
   }
 
   /** Returns the description of a condition that an initial state violates. */
-  public Optional<String> violatedAtStart(SpecState start) {
+  Optional<String> violatedAtStart(SpecState start) {
     return violatedIn(start).or(() -> violated(Scope.INITIAL_STATE, start, start));
   }
 
-  /** Returns the description of a condition that a step, or its target, violates. */
-  public Optional<String> violatedBy(SpecState from, SpecState target) {
-    return violatedIn(target).or(() -> violatedBetween(from, target));
-  }
-
-  public Optional<String> violatedIn(SpecState state) {
+  Optional<String> violatedIn(SpecState state) {
     return violated(Scope.EVERY_STATE, state, state);
   }
 
-  public Optional<String> violatedBetween(SpecState from, SpecState target) {
+  Optional<String> violatedBetween(SpecState from, SpecState target) {
     return violated(Scope.EVERY_STEP, from, target);
-  }
-
-  public boolean hasStepConditions() {
-    return hasStepConditions;
   }
 
   private Optional<String> violated(Scope scope, SpecState from, SpecState to) {
@@ -76,23 +63,8 @@ public final class RequirementCheck {
     return Optional.empty();
   }
 
-  /**
-   * Returns the violated condition if every step that the code may have taken violates one. If only
-   * some of them do, records a warning instead.
-   *
-   * @param candidates the result for each step that matches the observed values
-   */
-  public Optional<String> certainViolation(List<Optional<String>> candidates) {
-    List<String> violated = candidates.stream().flatMap(Optional::stream).toList();
-    if (violated.size() == candidates.size()) {
-      return violated.stream().findFirst();
-    }
-    violated.forEach(this::recordUncertain);
-    return Optional.empty();
-  }
-
   /** Records that the code may have violated a condition, but may also have taken another step. */
-  public void recordUncertain(String condition) {
+  void recordUncertain(String condition) {
     recordUndecided(
         condition,
         "the spec can violate it, and the adapter shows too little to tell whether the code does");
@@ -103,7 +75,7 @@ public final class RequirementCheck {
   }
 
   /** Returns a warning for each formula that was not checked, or not everywhere. */
-  public List<String> warnings() {
+  List<String> warnings() {
     List<String> warnings = new ArrayList<>(undecided.values());
     requirements.unchecked().forEach(formula -> warnings.add(formula + " was not checked"));
     return warnings;

@@ -1,36 +1,274 @@
 package dev.lockstep.driver.internal.judge;
 
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.search.internal.HiddenFilter;
 import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 
-/** The numbered states of a spec that a {@link TrialWalk} moves through. */
-public interface StateSpace {
-  /** Returns the number of initial states, which have the lowest numbers. */
-  int initialStates();
+/**
+ * The states and steps of a model, which are computed on demand and cached. The steps include those
+ * that leave the bounds of the model. This class is not thread-safe.
+ */
+public final class StateSpace {
 
-  /** Returns the state with this number. */
-  SpecState state(int number) throws SpecException;
-
-  /** Returns the calls that lead from a state to a state of this space. */
-  Set<ActionCall> calls(int state) throws SpecException;
-
-  /** Returns the states of this space that a call leads to. */
-  SortedSet<Integer> targets(int state, ActionCall call) throws SpecException;
-
-  /** Returns the condition of the configuration that an initial state violates, if any. */
-  Optional<String> violatedAtStart(int state) throws SpecException;
+  private final Spec bounded;
+  private final Spec unbounded;
+  private final boolean isOneSpec;
+  private final boolean keepsToBounds;
+  private final int maxCached;
+  private final HiddenFilter internal;
+  private final RequirementCheck check;
+  private final StepAliases aliases;
+  private final Map<ModelState, ModelState> known = new HashMap<>();
+  private final List<ModelState> cached = new ArrayList<>();
+  private final List<ModelState> starts = new ArrayList<>();
 
   /**
-   * Returns the violated condition, if any, for each step of a call that ends in {@code targets}.
+   * Creates the space.
+   *
+   * @param keepsToBounds whether the code may refuse the steps that leave the bounds
+   * @param maxCached the number of states whose answers are kept
    */
-  List<Optional<String>> violatedBy(int state, ActionCall call, Set<Integer> targets)
-      throws SpecException;
+  StateSpace(
+      BoundedModel model,
+      Set<String> internal,
+      RequirementCheck check,
+      boolean keepsToBounds,
+      int maxCached)
+      throws SpecException {
+    this.bounded = model.spec();
+    this.unbounded = model.unbounded();
+    this.isOneSpec = bounded.equals(unbounded);
+    this.internal = new HiddenFilter(internal);
+    this.check = check;
+    this.keepsToBounds = keepsToBounds;
+    this.maxCached = maxCached;
+    this.aliases = new StepAliases(model);
+    for (SpecState state : bounded.initialStates()) {
+      if (bounded.withinConstraints(state)) {
+        starts.add(inside(state));
+      }
+    }
+  }
 
-  /** Returns whether a {@code VIEW} or {@code SYMMETRY} merges states. */
-  boolean mergesStates();
+  /** Returns the initial states within the bounds, in the order of the spec. */
+  public List<ModelState> starts() {
+    return starts;
+  }
+
+  /** Returns all initial states, beginning with those within the bounds. */
+  Set<ModelState> allStarts() throws SpecException {
+    Set<ModelState> all = new LinkedHashSet<>(starts);
+    for (SpecState state : bounded.initialStates()) {
+      all.add(intern(withoutBounds(state)));
+    }
+    for (SpecState state : unbounded.initialStates()) {
+      all.add(intern(state));
+    }
+    return all;
+  }
+
+  /** Returns a state that the model with its bounds reaches. */
+  public ModelState inside(SpecState state) {
+    ModelState found = intern(withoutBounds(state));
+    markInside(found);
+    return found;
+  }
+
+  ModelState of(Map<String, TlaValue> values) {
+    return intern(unbounded.state(values));
+  }
+
+  boolean keepsToBounds() {
+    return keepsToBounds;
+  }
+
+  StepAliases aliases() {
+    return aliases;
+  }
+
+  /** Returns the values of all variables, in the order of the spec. */
+  public Map<String, TlaValue> values(ModelState state) {
+    Map<String, TlaValue> values = state.values;
+    if (values == null) {
+      values = new LinkedHashMap<>();
+      for (String variable : bounded.variables()) {
+        values.put(variable, state.unbounded.get(variable));
+      }
+      retain(state);
+      state.values = values;
+    }
+    return values;
+  }
+
+  /** Returns all steps from a state, by their calls. */
+  Map<ActionCall, List<Transition>> steps(ModelState state) throws SpecException {
+    if (state.steps == null || !state.hasAllSteps) {
+      Map<ActionCall, List<Transition>> steps = new LinkedHashMap<>();
+      for (Transition step : compute(state, ActionFilter.ALL)) {
+        steps.computeIfAbsent(step.call, call -> new ArrayList<>(1)).add(step);
+      }
+      retain(state);
+      state.steps = steps;
+      state.hasAllSteps = true;
+    }
+    return state.steps;
+  }
+
+  /** Returns the steps of one call, without computing those of the others. */
+  List<Transition> steps(ModelState state, ActionCall call) throws SpecException {
+    List<Transition> steps = state.steps == null ? null : state.steps.get(call);
+    if (steps != null || state.hasAllSteps) {
+      return steps == null ? List.of() : steps;
+    }
+    steps = compute(state, ActionFilter.only(call));
+    steps.removeIf(step -> !step.call.equals(call));
+    retain(state);
+    if (state.steps == null) {
+      state.steps = new HashMap<>();
+    }
+    state.steps.put(call, steps);
+    return steps;
+  }
+
+  boolean hasInternalSteps() {
+    return !internal.names().isEmpty();
+  }
+
+  /** Returns the steps that the code may take without being asked. */
+  List<Transition> internalSteps(ModelState state) throws SpecException {
+    List<Transition> steps = state.internalSteps;
+    if (steps == null) {
+      steps = hasInternalSteps() ? compute(state, internal) : List.of();
+      retain(state);
+      state.internalSteps = steps;
+    }
+    return steps;
+  }
+
+  /** Returns the target of a step from {@code source}. */
+  ModelState target(ModelState source, Transition step) throws SpecException {
+    if (step.target == null) {
+      step.target = intern(step.reached);
+      if (staysInside(source, step)) {
+        markInside(step.target);
+      }
+    }
+    return step.target;
+  }
+
+  /** Returns whether a step begins and ends within the bounds of the model. */
+  boolean staysInside(ModelState source, Transition step) throws SpecException {
+    if (step.staysInside == null) {
+      step.staysInside =
+          step.isOfModel
+              && bounded.withinConstraints(
+                  source.bounded(),
+                  isOneSpec ? step.reached : bounded.state(step.reached.values()));
+    }
+    return step.staysInside;
+  }
+
+  /** Returns whether the code must be able to take a step, as far as the bounds are concerned. */
+  boolean isRequired(ModelState source, Transition step) throws SpecException {
+    return !keepsToBounds || !source.isInside || staysInside(source, step);
+  }
+
+  /** Returns whether a step changes nothing, or only what the model's {@code VIEW} hides. */
+  boolean stutters(ModelState source, Transition step) throws SpecException {
+    return step.reached.equals(source.unbounded)
+        || (keepsToBounds
+            && bounded.reduction().view()
+            && target(source, step).fingerprint() == source.fingerprint());
+  }
+
+  /** Returns the condition of the configuration that a step or its target violates, if any. */
+  Optional<String> violatedBy(ModelState source, Transition step) throws SpecException {
+    if (step.isSound || check.isEmpty()) {
+      return Optional.empty();
+    }
+    ModelState target = target(source, step);
+    Optional<String> found = target.isSound ? Optional.empty() : check.violatedIn(target.bounded());
+    target.isSound = found.isEmpty();
+    found = found.or(() -> check.violatedBetween(source.bounded(), target.bounded()));
+    step.isSound = found.isEmpty();
+    return found;
+  }
+
+  /** Returns the targets of each call that the code must be able to take in a state. */
+  public Map<ActionCall, List<SpecState>> requiredSteps(ModelState state) throws SpecException {
+    Map<ActionCall, List<SpecState>> required = new LinkedHashMap<>();
+    for (List<Transition> steps : steps(state).values()) {
+      for (Transition step : steps) {
+        if (isRequired(state, step)) {
+          required.computeIfAbsent(step.call, call -> new ArrayList<>(1)).add(step.reached);
+        }
+      }
+    }
+    return required;
+  }
+
+  private List<Transition> compute(ModelState state, ActionFilter filter) throws SpecException {
+    List<Transition> steps = new ArrayList<>();
+    Set<List<Object>> ofModel = new HashSet<>();
+    if (!isOneSpec && state.isInside) {
+      for (SpecStep step : bounded.successors(state.bounded(), filter)) {
+        SpecState target = withoutBounds(step.target());
+        ofModel.add(List.of(step.action(), target));
+        steps.add(new Transition(step.action(), target, /* isOfModel= */ true));
+      }
+    }
+    for (SpecStep step : unbounded.successors(state.unbounded, filter)) {
+      aliases.record(step);
+      if (ofModel.isEmpty() || !ofModel.contains(List.of(step.action(), step.target()))) {
+        steps.add(new Transition(step.action(), step.target(), isOneSpec && state.isInside));
+      }
+    }
+    return steps;
+  }
+
+  private SpecState withoutBounds(SpecState state) {
+    return isOneSpec ? state : unbounded.state(state.values());
+  }
+
+  private static void markInside(ModelState state) {
+    if (!state.isInside) {
+      // The cached steps were computed for a state outside the bounds.
+      state.forgetAnswers();
+      state.isInside = true;
+    }
+  }
+
+  private ModelState intern(SpecState state) {
+    ModelState created = new ModelState(state, bounded, isOneSpec);
+    return known.computeIfAbsent(created, same -> created);
+  }
+
+  /** Notes that a state is about to cache an answer. A full cache is emptied first. */
+  void retain(ModelState state) {
+    if (state.hasAnswers) {
+      return;
+    }
+    if (cached.size() >= maxCached) {
+      cached.forEach(ModelState::forgetAnswers);
+      cached.clear();
+      known.clear();
+    }
+    state.hasAnswers = true;
+    cached.add(state);
+  }
 }

@@ -1,11 +1,11 @@
 package dev.lockstep.driver.internal.judge;
 
 import dev.lockstep.catalog.Nearest;
-import dev.lockstep.common.internal.LruMap;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.internal.ActionRules;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
@@ -13,22 +13,18 @@ import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.paths.BoundedModel;
-import dev.lockstep.paths.Replay;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.sessions.CrossCheckedSpec;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +41,16 @@ import java.util.TreeSet;
  */
 public final class TrialContext {
 
-  private static final int MAX_CACHED_STATES = 30_000;
+  private static final int MAX_CACHED_GRAPH_STATES = 50_000;
+
+  /** The states of a walk can be large, and are seldom met again. */
+  private static final int MAX_CACHED_WALK_STATES = 1_000;
+
+  /** The number of states, beyond those of the graph, that are considered at the same time. */
+  private static final int MAX_POSSIBLE_STATES = 10_000;
+
+  /** The number of states that a walk considers at the same time, unless it finds a difference. */
+  public static final int MAX_WALK_STATES = 200;
 
   private final BoundedModel model;
   private final StateSpace space;
@@ -58,54 +63,141 @@ public final class TrialContext {
   private final OmissionCounter omissions;
   private final RequirementCheck requirements;
   private final ReadCheck reads;
-  private final Map<Integer, Map<String, TlaValue>> values = new LruMap<>(MAX_CACHED_STATES);
-  private final Map<Integer, Set<ActionCall>> allowed = new LruMap<>(MAX_CACHED_STATES);
-  private final Map<ActionCall, ActionCall> aliases = new HashMap<>();
-  private final Map<List<String>, Boolean> renamings = new HashMap<>();
-  private final Set<ActionCall> unnamedCalls = new HashSet<>();
+  private final Declarations declared;
+  private final Endings endings;
+  private final FurtherSteps.Notation notation;
+  private final Optional<StateGraph> graph;
+  private final SortedMap<String, String> unsupported;
+  private final Set<ActionCall> boundedCalls = new HashSet<>();
+  private final Collection<ModelState> untoldStarts;
   private final SortedSet<String> observed = new TreeSet<>();
   private final Set<String> takenActions = new HashSet<>();
   private final SortedMap<String, Long> leftOut = new TreeMap<>();
+  private Optional<String> falseBeyondBounds = Optional.empty();
+  private Optional<String> undecided = Optional.empty();
 
   /**
    * Returns the context for a graph.
    *
    * @param graph the graph to walk, without the actions that the code does not support
-   * @param universe the calls of the whole model that the code can be asked to take
+   * @param calls the calls of the whole model
    */
-  public static TrialContext of(
+  public static TrialContext ofGraph(
       BoundedModel model,
       CodeUnderTest code,
+      TrialRules rules,
       StateGraph graph,
-      Set<ActionCall> universe,
-      Freedom freedom)
+      Collection<ActionCall> calls)
       throws SpecException {
-    RequirementCheck check = new RequirementCheck(model);
-    StateSpace space = new GraphSpace(new Replay(model.spec(), graph), check);
-    return new TrialContext(model, code, space, check, new ReadCheck(graph), universe, freedom);
+    return new TrialContext(
+        model, code, rules, Optional.of(graph), calls, /* keepsToBounds= */ true);
   }
 
-  public TrialContext(
+  /** Returns the context for walks without a graph. */
+  public static TrialContext ofWalks(
+      BoundedModel model, CodeUnderTest code, TrialRules rules, boolean keepsToBounds)
+      throws SpecException {
+    return new TrialContext(model, code, rules, Optional.empty(), List.of(), keepsToBounds);
+  }
+
+  private TrialContext(
       BoundedModel model,
       CodeUnderTest code,
-      StateSpace space,
-      RequirementCheck requirements,
-      ReadCheck reads,
-      Set<ActionCall> universe,
-      Freedom freedom)
+      TrialRules rules,
+      Optional<StateGraph> graph,
+      Collection<ActionCall> calls,
+      boolean keepsToBounds)
       throws SpecException {
     this.model = model;
-    this.space = space;
+    this.graph = graph;
     this.typed = code.typed();
-    this.freedom = freedom;
-    this.universe = Collections.unmodifiableSet(new LinkedHashSet<>(universe));
+    this.freedom = rules.options().freedom();
+    this.declared = rules.declared();
+    this.notation = rules.notation();
+    this.unsupported = rules.unsupported();
+    this.endings = new Endings(model.spec(), declared);
+    this.requirements = new RequirementCheck(model);
+    this.space =
+        new StateSpace(
+            model,
+            declared.internal(),
+            requirements,
+            keepsToBounds,
+            graph.isPresent() ? MAX_CACHED_GRAPH_STATES : MAX_CACHED_WALK_STATES);
+    this.untoldStarts = rules.isToldStart() ? List.of() : space.allStarts();
+    this.universe = new LinkedHashSet<>(calls);
+    universe.removeIf(call -> !isCallable(call.name()));
+    if (!model.unbounded().boundedActions().isEmpty()) {
+      boundedCalls.addAll(calls);
+    }
     // Actions that the model disables or the code does not support never count as beyond a bound.
     this.leftOutActions = new TreeSet<>(model.unbounded().actionLabels());
     universe.forEach(call -> leftOutActions.remove(call.name()));
     this.observations = Observations.of(model.spec(), model.spec().initialStates());
     this.omissions = new OmissionCounter(model.spec().variables());
-    this.reads = reads;
-    this.requirements = requirements;
+    this.reads = graph.map(ReadCheck::new).orElseGet(ReadCheck::new);
+  }
+
+  /** Returns whether the code can be asked to take an action. */
+  public boolean isCallable(String action) {
+    return !unsupported.containsKey(action) && !declared.uncalled().contains(action);
+  }
+
+  /** Returns whether the code is not told in which of several initial states it has to begin. */
+  public boolean choosesStart() {
+    return untoldStarts.size() > 1;
+  }
+
+  /** Returns whether each path of the graph is a sequence of calls from a known state. */
+  public boolean followsPaths() {
+    return declared.isEmpty() && !choosesStart();
+  }
+
+  /** Returns the states in which the code may begin if it is asked to begin in {@code start}. */
+  Collection<ModelState> possibleStarts(ModelState start) {
+    return untoldStarts.isEmpty() ? List.of(start) : untoldStarts;
+  }
+
+  /** Returns the extent of the search that follows each answer. */
+  PossibleStates.Scope usualScope() {
+    return new PossibleStates.Scope(
+        !space.keepsToBounds(),
+        graph.isPresent()
+            ? widestScope().maxStates()
+            : Math.max(MAX_WALK_STATES + 1, untoldStarts.size()));
+  }
+
+  /** Returns the extent of the search that must fail before the code is blamed. */
+  PossibleStates.Scope widestScope() {
+    return new PossibleStates.Scope(
+        true, MAX_POSSIBLE_STATES + graph.map(StateGraph::states).orElse(untoldStarts.size()));
+  }
+
+  Declarations declared() {
+    return declared;
+  }
+
+  Endings endings() {
+    return endings;
+  }
+
+  /** Returns whether the method of an action returns nothing, and so cannot say how it ended. */
+  boolean isWithoutAnswer(ActionRules rules) {
+    return typed.isPresent() && !rules.acceptsExactly();
+  }
+
+  /** Records why it is unknown whether the spec explains an answer of the code. */
+  void recordUndecided(String reason) {
+    undecided = undecided.or(() -> Optional.of(reason));
+  }
+
+  /** Returns whether the drive has met an answer that it could neither explain nor blame. */
+  public boolean isUndecided() {
+    return undecided.isPresent();
+  }
+
+  void recordFalseBeyondBounds(String condition) {
+    falseBeyondBounds = Optional.of(condition);
   }
 
   public BoundedModel model() {
@@ -125,17 +217,12 @@ public final class TrialContext {
     return causes;
   }
 
-  /** Forgets the cached states, because the space has given their numbers to others. */
-  public void forgetStates() {
-    values.clear();
-    allowed.clear();
-  }
-
   /** Records the reads that neither a forbidden step nor a return value has tested. */
   public void recordUntestedReads(boolean hasProbed) {
     reads.recordNoProbes(
         call ->
-            rules(call).outputs().isEmpty()
+            isCallable(call.name())
+                && rules(call).outputs().isEmpty()
                 && (!hasProbed || (rules(call).onlyIfAllowed() && rules(call).acceptsExactly())));
   }
 
@@ -154,14 +241,6 @@ public final class TrialContext {
   /** Returns every call that the code can be asked to take. */
   public Set<ActionCall> universe() {
     return universe;
-  }
-
-  /**
-   * Returns whether the code must refuse a call in a state in which the spec allows {@code
-   * allowed}.
-   */
-  public boolean forbids(ActionCall call, Set<ActionCall> allowed) {
-    return !isAmong(call, allowed) && !freedom.mayAccept().containsKey(call.name());
   }
 
   public OmissionCounter omissions() {
@@ -187,6 +266,13 @@ public final class TrialContext {
     summary.observed = List.copyOf(observed);
     summary.neverObserved = neverObserved();
     summary.freedom = freedom;
+    summary.unsupported = unsupported;
+    summary.findings =
+        summary.findings.stream()
+            .map(found -> FurtherSteps.explain(this, found, notation))
+            .toList();
+    summary.declared = declared;
+    summary.hasTakenSteps = !followsPaths() && !takenActions.isEmpty();
     summary.refusals = leftOut;
     summary.causes = causes;
     summary.warnings.addAll(warnings());
@@ -197,8 +283,16 @@ public final class TrialContext {
     omissions.warnings(observed).forEach(text -> warnings.add(DriveCode.OMITTED_VALUE.with(text)));
     requirements.warnings().forEach(text -> warnings.add(DriveCode.UNCHECKED_PROPERTY.with(text)));
     typed.ifPresent(driver -> warnings.addAll(driver.warnings()));
+    undecided.map(DriveCode.UNDECIDED::with).ifPresent(warnings::add);
+    falseBeyondBounds.ifPresent(
+        condition ->
+            warnings.add(
+                DriveCode.FALSE_BEYOND_BOUNDS.with(
+                    condition
+                        + " is false in a state beyond the bounds of the model that fits the code;"
+                        + " raise the bounds to see the run, or walk withinBounds()")));
     // A view or a symmetry weakens only a graph.
-    (space instanceof GraphSpace
+    (graph.isPresent()
             ? model.warnings()
             : model.isOfCatalog() ? List.<String>of() : model.spec().warnings())
         .forEach(text -> warnings.add(DriveCode.MODEL.with(text)));
@@ -248,28 +342,9 @@ public final class TrialContext {
     }
   }
 
-  /** Returns the values of all variables in a state, in the order of the spec. */
-  public Map<String, TlaValue> values(int state) throws SpecException {
-    Map<String, TlaValue> known = values.get(state);
-    if (known == null) {
-      known = values(space.state(state));
-      values.put(state, known);
-    }
-    return known;
-  }
-
-  /** Returns the values of all variables in a state, in the order of the spec. */
-  public Map<String, TlaValue> values(SpecState state) {
-    Map<String, TlaValue> all = new LinkedHashMap<>();
-    for (String variable : model.spec().variables()) {
-      all.put(variable, state.get(variable));
-    }
-    return all;
-  }
-
   /** Returns whether a state agrees with the observed values. */
-  public boolean fits(SortedMap<Place, LoggedValue> seen, int state) throws SpecException {
-    Map<String, TlaValue> there = values(state);
+  public boolean fits(SortedMap<Place, LoggedValue> seen, ModelState state) {
+    Map<String, TlaValue> there = space.values(state);
     for (Map.Entry<Place, LoggedValue> entry : seen.entrySet()) {
       Place place = entry.getKey();
       TlaValue value = there.get(place.variable());
@@ -278,127 +353,104 @@ public final class TrialContext {
           return false;
         }
       } else {
-        return differences(seen, state).isEmpty();
+        return differences(seen, state.bounded()).isEmpty();
       }
     }
     return true;
   }
 
-  /** Makes TLC recompute the steps from the states on which a finding depends. */
-  public void crossCheck(Set<Integer> states) throws SpecException {
-    if (model.unbounded() instanceof CrossCheckedSpec spec) {
-      for (int state : states) {
-        spec.checkingEveryAnswer().successors(spec.state(values(state)));
-      }
-    }
-  }
-
   /** Returns the differences between a state and the observed values. */
-  public List<Difference> differences(SortedMap<Place, LoggedValue> seen, int state)
-      throws SpecException {
-    return observations.differences(seen, space.state(state));
+  public List<Difference> differences(SortedMap<Place, LoggedValue> seen, SpecState state) {
+    return observations.differences(seen, state);
   }
 
-  /**
-   * Returns the calls that the spec allows in any of {@code states}, ignoring the model's bounds.
-   */
-  public Set<ActionCall> allowed(Set<Integer> states) throws SpecException {
-    Set<ActionCall> all = new LinkedHashSet<>();
-    for (int state : states) {
-      all.addAll(allowed(state));
-    }
-    return all;
-  }
-
-  private Set<ActionCall> allowed(int state) throws SpecException {
-    Set<ActionCall> known = allowed.get(state);
+  /** Returns the calls that the spec allows in a state, ignoring the model's bounds. */
+  public Set<ActionCall> allowed(ModelState state) throws SpecException {
+    Set<ActionCall> known = state.allowed;
     if (known == null) {
-      Spec spec = model.unbounded();
-      SpecState there = spec.state(values(state));
-      known = new LinkedHashSet<>();
-      for (SpecStep step : spec.successors(there)) {
-        known.add(step.action());
-        recordAlias(step);
-        if (step.calls().size() == 1) {
-          unnamedCalls.add(step.action());
-        }
-      }
-      if (!spec.boundedActions().isEmpty()) {
+      known = space.steps(state).keySet();
+      if (!boundedCalls.isEmpty()) {
         // The bounds could not be removed from the spec, but they must not restrict the code.
+        known = new LinkedHashSet<>(known);
         for (ActionCall call : universe) {
-          if (!known.contains(call) && spec.isBeyondBounds(there, call)) {
+          if (!known.contains(call) && isBeyondBounds(state, call)) {
             known.add(call);
           }
         }
       }
-      allowed.put(state, known);
+      state.allowed = known;
     }
     return known;
   }
 
-  /** Returns whether only a bound that could not be removed from the spec excludes a call. */
-  public boolean isBeyondBounds(ActionCall call, Set<Integer> states) throws SpecException {
-    Spec spec = model.unbounded();
-    for (int state : states) {
-      if (!spec.boundedActions().isEmpty()
-          && spec.isBeyondBounds(spec.state(values(state)), call)) {
+  /** Returns whether a call may do something where the spec allows {@code allowed}. */
+  public boolean mayTake(ActionCall call, Set<ActionCall> allowed) {
+    return isAmong(call, allowed)
+        || (endings.hasAny(call)
+            && allowed.stream().anyMatch(other -> endings.allows(call, rules(call), other)));
+  }
+
+  /** Returns whether the code must refuse a call where the spec allows {@code allowed}. */
+  public boolean forbids(ActionCall call, Set<ActionCall> allowed) {
+    return !mayTake(call, allowed) && !freedom.mayAccept().containsKey(call.name());
+  }
+
+  /** Returns the calls that are tried where the spec forbids them. */
+  public Collection<ActionCall> callsToTry() {
+    return universe;
+  }
+
+  /** Returns whether a state has a step that the code must be able to take for a call. */
+  boolean isRequired(ModelState state, ActionCall call) throws SpecException {
+    ActionRules rules = rules(call);
+    for (ActionCall same : rules.outputs().isEmpty() ? Set.of(call) : space.steps(state).keySet()) {
+      if (rules.haveSameInputs(call, same)) {
+        for (Transition step : space.steps(state, same)) {
+          if (space.isRequired(state, step)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether a call has a step in a state that changes nothing. */
+  boolean mayStutter(ModelState state, ActionCall call) throws SpecException {
+    for (Transition step : space.steps(state, call)) {
+      if (space.stutters(state, step)) {
         return true;
       }
     }
     return false;
   }
 
-  /** Records the alias of a step: the enclosing operator, if it stands for this step alone. */
-  private void recordAlias(SpecStep step) {
-    List<ActionCall> calls = step.calls();
-    if (calls.size() > 2 && !aliases.containsKey(step.action())) {
-      ActionCall outer = calls.get(calls.size() - 2);
-      boolean isAlias =
-          renamings.computeIfAbsent(
-              List.of(outer.name(), step.action().name()),
-              pair -> model.isAlias(pair.getFirst(), pair.getLast()));
-      if (isAlias) {
-        aliases.put(step.action(), outer);
+  /** Returns whether only a bound that could not be removed from the spec excludes a call. */
+  boolean isBeyondBounds(ModelState state, ActionCall call) throws SpecException {
+    Spec spec = model.unbounded();
+    return !spec.boundedActions().isEmpty() && spec.isBeyondBounds(state.unbounded, call);
+  }
+
+  /** Returns whether such a bound excludes a step that the code may take without being asked. */
+  boolean hasUnaskedStepBeyondBounds(ModelState state) throws SpecException {
+    Set<String> unasked = declared.needingNoCall();
+    for (ActionCall call : boundedCalls) {
+      if (unasked.contains(call.name()) && isBeyondBounds(state, call)) {
+        return true;
       }
     }
-  }
-
-  /** Returns whether a step has been seen as an unnamed part of the next-state relation itself. */
-  public boolean isUnnamed(ActionCall call) {
-    return unnamedCalls.contains(call);
-  }
-
-  /** Returns the aliases of the steps that have been seen so far. */
-  public Map<ActionCall, ActionCall> aliases() {
-    return aliases;
+    return false;
   }
 
   /** Returns the calls that the spec allows in a state, but the bounds of the model exclude. */
-  public Set<ActionCall> beyondBounds(int state) throws SpecException {
+  public Set<ActionCall> beyondBounds(ModelState state, Set<ActionCall> inside)
+      throws SpecException {
     Set<ActionCall> beyond = new LinkedHashSet<>(allowed(state));
-    beyond.removeIf(call -> leftOutActions.contains(call.name()));
-    beyond.removeAll(space.calls(state));
+    beyond.removeIf(
+        call ->
+            leftOutActions.contains(call.name())
+                || !isCallable(call.name())
+                || inside.contains(call));
     return beyond;
-  }
-
-  /** Returns the states that a call leads to from {@code states}, inside or outside the bounds. */
-  public List<SpecState> targets(ActionCall call, Set<Integer> states) throws SpecException {
-    Spec spec = model.unbounded();
-    List<SpecState> targets = new ArrayList<>();
-    for (int state : states) {
-      if (allowed(state).contains(call)) {
-        for (SpecStep step : spec.successors(spec.state(values(state)), Replay.only(call))) {
-          if (step.action().equals(call)) {
-            targets.add(step.target());
-          }
-        }
-      }
-    }
-    return targets;
-  }
-
-  /** Returns the differences between a state and the observed values. */
-  public List<Difference> differences(SortedMap<Place, LoggedValue> seen, SpecState state) {
-    return observations.differences(seen, state);
   }
 }

@@ -11,80 +11,51 @@ import dev.lockstep.driver.internal.code.CodeUnderTest.Answer;
 import dev.lockstep.driver.internal.code.CodeUnderTest.Reply;
 import dev.lockstep.kit.internal.LoggedCalls;
 import dev.lockstep.kit.internal.Texts;
-import dev.lockstep.mapping.internal.translation.SpecWords;
-import dev.lockstep.observation.Difference;
-import dev.lockstep.observation.Observations;
-import dev.lockstep.observation.internal.SpecSample;
-import dev.lockstep.observation.internal.TolerantComparison;
-import dev.lockstep.observation.internal.TolerantComparison.Tolerance;
-import dev.lockstep.paths.Replay;
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.Conjunct;
-import dev.lockstep.tlc.ModelChecker.TraceStep;
-import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
-import dev.lockstep.trace.ValuePattern;
-import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One run of an implementation in lockstep with its spec. Several states of the spec may match the
- * observed values. The walk tracks all of them (its <i>belief</i>) until an observation tells them
- * apart.
+ * One run of the code in lockstep with its spec. The walk asks the code, and lets {@link
+ * PossibleStates} explain each answer. It normally follows only the paths within the bounds of the
+ * model. The code may have left them unnoticed, so all answers are judged again without the bounds
+ * before the code is blamed.
  */
 public final class TrialWalk {
 
   private static final String NOT_ASKED =
       "the adapter answered that it is not applicable, so the code was not asked";
-
   private static final String SPEC_FAULT_SUFFIX = "; the spec has the same fault.";
 
-  private static final List<String> TRUNCATED_SEARCH_NOTE =
-      List.of(
-          "The code may have left the bounds of the model unnoticed. Only "
-              + Texts.count(UnboundedRun.MAX_STATES, "state")
-              + " outside them were tried; let the adapter show more variables.");
-
-  /** The number of initial states from which default values are inferred. */
-  private static final int MAX_STARTS = 64;
+  /** The search that recognises a last step out of the bounds, which is the usual case. */
+  private static final PossibleStates.Scope LAST_STEP = new PossibleStates.Scope(true, 200);
 
   private final TrialContext context;
   private final CodeUnderTest code;
   private final StateSpace space;
-  private final List<ActionCall> calls = new ArrayList<>();
-  private final List<Integer> states = new ArrayList<>();
-  private final Set<Integer> refusals = new HashSet<>();
-  private final UnboundedRun unbounded;
-  private SortedSet<Integer> belief = new TreeSet<>();
+  private final RepresentationErrors representation;
+  private final int start;
+  private final List<Exchange> exchanges = new ArrayList<>();
+  private SortedMap<Place, LoggedValue> firstObserved = new TreeMap<>();
+  private @Nullable PossibleStates possible;
+  private FindingWriter findings;
   private boolean leftOpen;
   private boolean refused;
-
-  public TrialWalk(TrialContext context, CodeUnderTest code) {
-    this.context = context;
-    this.code = code;
-    this.space = context.space();
-    this.unbounded = new UnboundedRun(context);
-  }
 
   /** The result of asking the code to take a step. */
   public enum StepOutcome {
@@ -103,24 +74,90 @@ public final class TrialWalk {
     LEFT_OPEN
   }
 
-  /** Returns the numbers of the states that the spec can be in. */
-  public SortedSet<Integer> belief() {
-    return belief;
+  /** Prepares a walk from the initial state with the index {@code start}. */
+  public TrialWalk(TrialContext context, CodeUnderTest code, int start) {
+    this.context = context;
+    this.code = code;
+    this.space = context.space();
+    this.representation = new RepresentationErrors(context, code);
+    this.start = start;
+    this.findings = startingIn(space.starts().get(start));
+  }
+
+  /** Returns the states that fit the last observation, which are none before the start. */
+  public List<ModelState> states() {
+    return possible == null ? List.of() : statesOf(possible.candidates());
+  }
+
+  /** Returns the states in which the code may be when it carries out the next call. */
+  public List<ModelState> statesAtNextCall() throws SpecException {
+    return statesOf(possible().closure());
+  }
+
+  /** Returns the initial states of the paths that explain the walk. */
+  public List<ModelState> initialStates() {
+    List<Candidate> roots = new ArrayList<>();
+    for (Candidate candidate : possible().candidates()) {
+      Candidate root = candidate;
+      while (root.parent != null) {
+        root = root.parent;
+      }
+      roots.add(root);
+    }
+    return statesOf(roots);
+  }
+
+  /** Returns the end of the path that all explanations of the walk share, if they share a start. */
+  public Optional<Candidate> certainPath() {
+    Set<Candidate> ends = new HashSet<>(possible == null ? List.of() : possible.candidates());
+    while (ends.size() > 1) {
+      int depth = ends.stream().mapToInt(end -> end.depth).max().orElseThrow();
+      if (depth == 0) {
+        return Optional.empty();
+      }
+      ends =
+          ends.stream()
+              .map(end -> end.depth == depth ? end.parent : end)
+              .collect(Collectors.toSet());
+    }
+    return ends.stream().findFirst();
+  }
+
+  /** Returns the calls that some possible state allows, ignoring the model's bounds. */
+  public Set<ActionCall> allowed() throws SpecException {
+    List<Candidate> closure = possible().closure();
+    if (closure.size() == 1) {
+      return context.allowed(closure.getFirst().state);
+    }
+    Set<ActionCall> all = new LinkedHashSet<>();
+    for (Candidate candidate : closure) {
+      all.addAll(context.allowed(candidate.state));
+    }
+    return all;
+  }
+
+  /** Returns the calls that the code must be able to take in some possible state. */
+  public Set<ActionCall> possibleCalls() throws SpecException {
+    Set<ActionCall> calls = new LinkedHashSet<>();
+    for (Candidate candidate : possible().closure()) {
+      calls.addAll(space.requiredSteps(candidate.state).keySet());
+    }
+    return calls;
   }
 
   /** Returns the calls so far. */
   public List<ActionCall> calls() {
-    return List.copyOf(calls);
+    return List.copyOf(findings.calls());
   }
 
   /** Returns the latest call, with the values that the code returned. */
   public ActionCall lastCall() {
-    return calls.getLast();
+    return findings.calls().getLast();
   }
 
-  /** Returns the initial state of the walk. */
+  /** Returns the index of the initial state in which the code was asked to begin. */
   public int firstState() {
-    return states.getFirst();
+    return start;
   }
 
   /**
@@ -135,362 +172,338 @@ public final class TrialWalk {
     return refused;
   }
 
-  /** Starts in an initial state. */
-  public void start(int state) throws FindingException, DriverException, SpecException {
-    belief = new TreeSet<>(Set.of(state));
-    states.add(state);
+  /** Starts the code. */
+  public void start() throws FindingException, DriverException, SpecException {
+    ModelState given = space.starts().get(start);
     Answer answer;
     try {
-      answer = code.init(values(state));
+      answer = code.init(space.values(given));
     } catch (CodeFailure e) {
-      throw failed(e, Optional.empty());
+      throw new FindingException(findings.failed(e, Optional.empty(), Set.of()));
     }
-    context.recordObserved(answer.state().keySet());
-    if (!context.fits(answer.state(), state)) {
-      rejectOtherRepresentation(answer, currentStates());
-      throw wrongStart(
-          answer,
-          fitsAnotherStart(answer.state())
-              ? "The spec has several initial states: the code has to start in the given one."
-              : "");
-    }
-    rejectDuplicates(answer);
-    context.omissions().recordAnswer(Optional.empty(), answer.state(), values(state));
-    Optional<String> violated = space.violatedAtStart(state);
-    if (violated.isPresent()) {
-      throw wrongStart(
-          answer, "Init allows this state, but it violates " + violated.get() + SPEC_FAULT_SUFFIX);
-    }
-  }
-
-  private FindingException wrongStart(Answer answer, String message) throws SpecException {
-    return new FindingException(
-        new Finding(
-            Kind.INITIAL_STATE,
-            run(),
-            Optional.empty(),
-            differences(answer.state(), belief),
-            Optional.of(values(belief.first())),
-            answer.state(),
-            Optional.empty(),
-            List.of(),
-            message,
-            List.of(),
-            true));
-  }
-
-  private boolean fitsAnotherStart(SortedMap<Place, LoggedValue> observed) throws SpecException {
-    for (int state = 0; state < space.initialStates(); state++) {
-      if (context.fits(observed, state)) {
-        return true;
+    firstObserved = answer.state();
+    context.recordObserved(firstObserved.keySet());
+    PossibleStates first = atStart(context.usualScope());
+    possible = first;
+    if (!first.hasSoundState()) {
+      PossibleStates wide = first.isComplete() ? first : atStart(context.widestScope());
+      if (wide.hasSoundState() || wide.wasCut()) {
+        leaveOpen(wide, () -> wrongStart(answer, wide));
+        return;
       }
+      throw new FindingException(wrongStart(answer, wide));
     }
-    return false;
+    findings = new FindingWriter(context, code, first.candidates());
+    recordAnswer(Optional.empty(), answer, first);
+  }
+
+  private PossibleStates atStart(PossibleStates.Scope scope) throws SpecException {
+    return PossibleStates.atStart(
+        context, scope, context.possibleStarts(space.starts().get(start)), firstObserved);
+  }
+
+  private Finding wrongStart(Answer answer, PossibleStates fitting)
+      throws DriverException, SpecException {
+    if (!fitting.candidates().isEmpty()) {
+      Candidate broken = fitting.candidates().getFirst();
+      return new FindingWriter(context, code, List.of(broken))
+          .wrongStart(
+              firstObserved,
+              "Init allows this state, but it violates " + broken.violation + SPEC_FAULT_SUFFIX);
+    }
+    List<ModelState> starts = List.copyOf(context.possibleStarts(space.starts().get(start)));
+    representation.rejectOtherRepresentation(answer, starts);
+    ModelState nearest =
+        Collections.min(
+            starts,
+            Comparator.comparingInt(
+                state -> context.differences(firstObserved, state.bounded()).size()));
+    boolean fitsAnother =
+        space.starts().stream().anyMatch(state -> context.fits(firstObserved, state));
+    return startingIn(nearest)
+        .wrongStart(
+            firstObserved,
+            fitsAnother
+                ? "The spec has several initial states: the code has to start in the given one."
+                : "");
+  }
+
+  private FindingWriter startingIn(ModelState state) {
+    return new FindingWriter(context, code, List.of(Candidate.start(state, Optional.empty())));
   }
 
   /** Asks the code to take a step, which the spec may or may not allow, and checks the result. */
   public StepOutcome take(ActionCall asked)
       throws FindingException, DriverException, SpecException {
     ActionRules rules = context.rules(asked);
-    if (rules.onlyIfAllowed() && !context.isAmong(asked, context.allowed(belief))) {
+    if (rules.onlyIfAllowed() && !context.mayTake(asked, allowed())) {
       return StepOutcome.NOT_APPLICABLE;
     }
     Answer answer;
     try {
       answer = code.step(asked);
     } catch (CodeFailure e) {
-      throw failed(e, Optional.of(asked));
+      return fail(asked, e);
     }
-    ActionCall call =
-        answer.reply() == Reply.TAKEN && !rules.outputs().isEmpty()
-            ? ReturnedValues.complete(
-                asked,
-                rules,
-                code.typed().orElseThrow().returned(),
-                context.allowed(belief),
-                context.model().spec())
-            : asked;
-    if (isRefusalByNull(call, answer)) {
-      call = asked;
-      answer = new Answer(Reply.REFUSED, answer.state());
-    }
-    SortedSet<Integer> targets = targets(call);
     context.recordObserved(answer.state().keySet());
-    unbounded.add(belief, call, answer);
-    StepOutcome outcome =
-        answer.reply() == Reply.TAKEN
-            ? checkAccepted(call, targets, answer)
-            : checkRefused(call, targets, answer);
-    if (outcome != StepOutcome.LEFT_OPEN) {
-      rejectDuplicates(answer);
-      context.omissions().recordAnswer(Optional.of(call), answer.state(), values(belief.first()));
+    Exchange exchange = read(asked, rules, answer);
+    PossibleStates next = possible().after(exchange);
+    if (!next.hasSoundState()) {
+      checkUnexplained(exchange, answer, next);
+      leftOpen = true;
+      return StepOutcome.LEFT_OPEN;
     }
+    StepOutcome outcome = classify(exchange, next);
+    possible = next;
+    exchanges.add(exchange);
+    findings.add(exchange.call(), !exchange.isAccepted(), next.candidates());
+    recordAnswer(Optional.of(exchange.call()), answer, next);
     return outcome;
   }
 
-  /**
-   * Returns whether a null is a permitted refusal, and no result. A driver may name a value for
-   * null only for the sake of its variables, so a null can mean either.
-   */
-  private boolean isRefusalByNull(ActionCall call, Answer answer) throws SpecException {
-    if (answer.reply() != Reply.TAKEN
-        || code.typed().filter(TypedSteps::mayHaveRefused).isEmpty()
-        || context.allowed(belief).contains(call)) {
+  /** Blames the code for a failure, unless it may have been called against its declaration. */
+  private StepOutcome fail(ActionCall call, CodeFailure failure)
+      throws FindingException, SpecException {
+    if (context.rules(call).onlyIfAllowed() && space.hasInternalSteps()) {
+      for (ModelState state : states()) {
+        if (!context.mayTake(call, context.allowed(state))) {
+          context.recordUndecided(
+              ("%s, but whether the spec allows this call depends on internal steps that the code"
+                   + " may not have taken. Let the method refuse the step instead of setting"
+                   + " onlyIfAllowed, or show more variables")
+                  .formatted(failure.getMessage()));
+          leftOpen = true;
+          return StepOutcome.LEFT_OPEN;
+        }
+      }
+    }
+    throw new FindingException(findings.failed(failure, Optional.of(call), allowed()));
+  }
+
+  private Exchange read(ActionCall asked, ActionRules rules, Answer answer) throws SpecException {
+    if (answer.reply() != Reply.TAKEN || rules.outputs().isEmpty()) {
+      return new Exchange(asked, rules, answer.reply(), List.of(), answer.state());
+    }
+    TypedSteps driver = code.typed().orElseThrow();
+    Set<ActionCall> allowed = allowed();
+    ActionCall call =
+        ReturnedValues.complete(asked, rules, driver.returned(), allowed, context.model().spec());
+    Exchange result = new Exchange(call, rules, Reply.TAKEN, driver.returned(), answer.state());
+    if (!driver.mayHaveRefused() || possible().after(result).hasSoundState()) {
+      return result;
+    }
+    // A driver may name a value for null only for the sake of its variables, so null can refuse.
+    Exchange refusal = new Exchange(asked, rules, Reply.REFUSED, List.of(), answer.state());
+    boolean isFree =
+        !allowed.contains(call)
+            && context.freedom().mayRefuse().containsKey(call.name())
+            && !possible().fitting(answer.state()).isEmpty();
+    return isFree || possible().after(refusal).hasSoundState() ? refusal : result;
+  }
+
+  /** Returns what an answer that the spec explains amounts to, and counts it for the warnings. */
+  private StepOutcome classify(Exchange exchange, PossibleStates next) throws SpecException {
+    ActionCall call = exchange.call();
+    if (next.hasTakenStep()) {
+      if (exchange.isAccepted()) {
+        context.takenActions().add(call.name());
+      }
+      return StepOutcome.TAKEN;
+    }
+    if (exchange.isAccepted()) {
+      if (context.forbids(call, allowed())) {
+        context.reads().recordDeviation(call, /* isAccepted= */ true);
+      }
+      return StepOutcome.WITHOUT_EFFECT;
+    }
+    int requiring = 0;
+    for (Candidate candidate : possible().closure()) {
+      requiring += context.isRequired(candidate.state, call) ? 1 : 0;
+    }
+    if (requiring == possible().closure().size()) {
+      context.reads().recordDeviation(call, /* isAccepted= */ false);
+    }
+    if (requiring > 0) {
+      return StepOutcome.WITHOUT_EFFECT;
+    }
+    return exchange.reply() == Reply.REFUSED ? StepOutcome.REFUSED : StepOutcome.NOT_APPLICABLE;
+  }
+
+  private void recordAnswer(Optional<ActionCall> call, Answer answer, PossibleStates after)
+      throws DriverException {
+    ModelState state = after.candidates().getFirst().state;
+    representation.rejectDuplicates(answer, state);
+    context.omissions().recordAnswer(call, answer.state(), space.values(state));
+    recordDoubts(after);
+  }
+
+  /** Records the conditions that are false on some of the paths that explain the answers. */
+  private void recordDoubts(PossibleStates states) {
+    for (Candidate candidate : states.candidates()) {
+      if (candidate.violation != null) {
+        context.requirements().recordUncertain(candidate.violation);
+      } else if (candidate.falseBeyondBounds != null) {
+        context.recordFalseBeyondBounds(candidate.falseBeyondBounds);
+      }
+    }
+  }
+
+  /** Throws a finding, unless the code has used a freedom or may have left the bounds. */
+  private void checkUnexplained(Exchange exchange, Answer answer, PossibleStates next)
+      throws FindingException, DriverException, SpecException {
+    if (next.candidates().isEmpty() && usesFreedom(exchange)) {
+      return;
+    }
+    PossibleStates wide = next.isComplete() ? next : possible().copy(LAST_STEP).after(exchange);
+    if (!wide.hasSoundState() && !next.isComplete()) {
+      wide = judgeWithoutBounds().after(exchange);
+    }
+    PossibleStates last = wide;
+    if (wide.hasSoundState() || wide.wasCut()) {
+      leaveOpen(wide, () -> describe(exchange, answer, last));
+      if (wide.hasSoundState()) {
+        context
+            .omissions()
+            .recordAnswer(
+                Optional.of(exchange.call()),
+                answer.state(),
+                space.values(wide.candidates().getFirst().state));
+      }
+    } else if (!wide.candidates().isEmpty() || !isBehindFixedBound(exchange)) {
+      throw new FindingException(describe(exchange, answer, wide));
+    }
+  }
+
+  private boolean usesFreedom(Exchange exchange) throws SpecException {
+    ActionCall call = exchange.call();
+    if (exchange.isAccepted()) {
+      if (!context.freedom().mayAccept().containsKey(call.name())) {
+        return false;
+      }
+      for (Candidate candidate : possible().candidates()) {
+        if (!context.isRequired(candidate.state, call)) {
+          return true;
+        }
+      }
       return false;
     }
-    for (int state : fitting(belief, answer.state())) {
-      if (context.freedom().mayRefuse().containsKey(call.name())
-          || !context.isAmong(call, context.allowed(Set.of(state)))) {
+    refused =
+        context.freedom().mayRefuse().containsKey(call.name())
+            && !possible().fitting(exchange.observed()).isEmpty();
+    if (refused) {
+      context.recordLeftOut(call.name());
+    }
+    return refused;
+  }
+
+  /**
+   * Returns whether a bound that is part of the spec leaves no state to compare the answer with.
+   */
+  private boolean isBehindFixedBound(Exchange exchange) throws SpecException {
+    for (ModelState state : statesAtNextCall()) {
+      if (context.hasUnaskedStepBeyondBounds(state)) {
+        context.recordUndecided(
+            "the answer to %s may rest on a declared step that a bound of the model excludes; move the bound into a CONSTRAINT"
+                .formatted(exchange.call()));
+        return true;
+      }
+      if (exchange.isAccepted()
+          && space.steps(state, exchange.call()).isEmpty()
+          && context.isBeyondBounds(state, exchange.call())) {
         return true;
       }
     }
     return false;
   }
 
-  /** Throws a finding, unless the code is right and has only left the bounds of the model. */
-  private StepOutcome failUnlessBeyondBounds(Finding finding)
-      throws FindingException, SpecException {
-    requireExplanation(finding, Set.of());
-    leftOpen = true;
-    return StepOutcome.LEFT_OPEN;
+  private PossibleStates judgeWithoutBounds() throws SpecException {
+    PossibleStates states = atStart(context.widestScope());
+    for (Exchange exchange : exchanges) {
+      states = states.after(exchange);
+    }
+    return states;
   }
 
-  /** Checks the configuration's invariants and properties in a step that the spec allows. */
-  private void checkRequirements(ActionCall call, SortedSet<Integer> fitting, Answer answer)
-      throws FindingException, SpecException {
-    RequirementCheck check = context.requirements();
-    if (check.isEmpty()) {
-      return;
-    }
-    List<Optional<String>> candidates = new ArrayList<>();
-    for (int state : belief) {
-      candidates.addAll(space.violatedBy(state, call, fitting));
-      // Like TLC, check a state outside the constraints, too.
-      if (fitting.isEmpty()) {
-        Spec spec = context.model().spec();
-        for (SpecStep step : spec.successors(spec.state(values(state)), Replay.only(call))) {
-          if (step.action().equals(call)
-              && context.differences(answer.state(), step.target()).isEmpty()) {
-            candidates.add(check.violatedBy(space.state(state), step.target()));
-          }
-        }
-      }
-    }
-    Optional<String> violated = check.certainViolation(candidates);
-    if (violated.isEmpty()) {
-      return;
-    }
-    if (!fitting.isEmpty() && !space.mergesStates() && unbounded.explainsAnswers(fitting)) {
-      // The code may be outside the bounds, where the condition need not be violated.
-      check.recordUncertain(violated.get());
-    } else {
-      throw new FindingException(
-          Findings.withKind(
-              finding(Kind.FORBIDDEN, call, fitting, answer.state(), Optional.empty()),
-              Kind.FORBIDDEN,
-              "Next allows it, but it violates " + violated.get() + SPEC_FAULT_SUFFIX));
-    }
+  /** A description of a difference that is made only if it is needed. */
+  private interface Suspicion {
+    Finding describe() throws DriverException, SpecException;
   }
 
-  private StepOutcome checkAccepted(ActionCall call, SortedSet<Integer> targets, Answer answer)
-      throws FindingException, DriverException, SpecException {
-    SortedSet<Integer> fitting = fitting(targets, answer.state());
-    if (!fitting.isEmpty()) {
-      checkRequirements(call, fitting, answer);
-      context.takenActions().add(call.name());
-      move(call, fitting);
-      return StepOutcome.TAKEN;
-    }
-    SortedSet<Integer> same = fitting(belief, answer.state());
-    if (targets.isEmpty() && !same.isEmpty() && !context.rules(call).acceptsExactly()) {
-      // A step that changes nothing is a stuttering step, which the spec always allows.
-      if (context.forbids(call, context.allowed(belief))) {
-        context.reads().recordDeviation(call, /* isAccepted= */ true);
-      }
-      move(call, same);
-      return StepOutcome.WITHOUT_EFFECT;
-    }
-    if (targets.isEmpty()
-        && context.freedom().mayAccept().containsKey(call.name())
-        && (context.rules(call).outputs().isEmpty()
-            || !context.isAmong(call, context.allowed(belief)))) {
-      leftOpen = true;
-      return StepOutcome.LEFT_OPEN;
-    }
-    List<SpecState> everywhere = context.targets(call, belief);
-    for (SpecState target : everywhere) {
-      if (context.differences(answer.state(), target).isEmpty()) {
-        // The step leads out of the bounds of the model.
-        checkRequirements(call, fitting, answer);
-        context.omissions().recordAnswer(Optional.of(call), answer.state(), context.values(target));
-        leftOpen = true;
-        return StepOutcome.LEFT_OPEN;
-      }
-    }
-    if (everywhere.isEmpty() && context.isBeyondBounds(call, belief)) {
-      // Only a bound of the model excludes the step, so there is no state to compare with.
-      leftOpen = true;
-      return StepOutcome.LEFT_OPEN;
-    }
-    if (targets.isEmpty() && !context.rules(call).acceptsExactly()) {
-      rejectOtherRepresentation(answer, currentStates());
-    }
-    if (everywhere.isEmpty()) {
-      return failUnlessBeyondBounds(
-          Findings.withKind(
-              finding(Kind.FORBIDDEN, call, targets, answer.state(), falseConjunct(call)),
-              Kind.FORBIDDEN,
-              ReturnedValues.explain(call, context.rules(call), context.allowed(belief))));
-    }
-    for (SpecState target : everywhere) {
-      Optional<String> mistake =
-          code.typed().flatMap(driver -> driver.whyUnobservable(target.values()));
-      if (mistake.isPresent()) {
-        throw new DriverException(mistake.get(), "");
-      }
-    }
-    rejectOtherRepresentation(answer, everywhere);
-    Finding other = finding(Kind.OTHER_STATE, call, targets, answer.state(), Optional.empty());
-    return failUnlessBeyondBounds(
-        targets.isEmpty() ? withOutcomesBeyondBounds(other, answer.state(), everywhere) : other);
-  }
-
-  /** Throws if a typed driver's list repeats an element where the spec's set would hide that. */
-  private void rejectDuplicates(Answer answer) throws DriverException, SpecException {
-    if (code.typed().isEmpty()) {
-      return;
-    }
-    Map<String, TlaValue> state = values(belief.first());
-    for (Map.Entry<Place, LoggedValue> shown : answer.state().entrySet()) {
-      if (Duplicates.areHidden(shown.getValue(), state.get(shown.getKey().variable()))) {
-        throw new DriverException(
-            ("%s repeats an element in %s, where the spec has a set. If the code may keep"
-                    + " duplicates, show a Set of the elements")
-                .formatted(shown.getKey(), Observations.cut(shown.getValue())),
-            "");
-      }
-    }
-  }
-
-  private List<SpecState> currentStates() throws SpecException {
-    List<SpecState> current = new ArrayList<>();
-    for (int state : belief) {
-      current.add(context.model().unbounded().state(values(state)));
-    }
-    return current;
-  }
-
-  /**
-   * Throws if a typed driver differs from an expected state only by omitting default entries, or by
-   * the types of its values. Other drivers state their values themselves, so every difference
-   * counts for them.
-   */
-  private void rejectOtherRepresentation(Answer answer, List<SpecState> expected)
+  /** Ends the walk after a wider search has explained the answers, or has been cut off. */
+  private void leaveOpen(PossibleStates wide, Suspicion suspicion)
       throws DriverException, SpecException {
-    if (code.typed().isEmpty()) {
+    leftOpen = true;
+    if (wide.hasSoundState()) {
+      recordDoubts(wide);
       return;
     }
-    Spec spec = context.model().unbounded();
-    List<SpecState> starts = new ArrayList<>();
-    for (int state = 0; state < Math.min(space.initialStates(), MAX_STARTS); state++) {
-      starts.add(spec.state(values(state)));
-    }
-    SpecSample sample = new SpecSample(spec, starts, () -> SpecWords.strings(spec));
-    rejectIfTolerated(
-        answer,
-        expected,
-        new TolerantComparison(sample, Tolerance.ARRAYS_AS_MAPS),
-        "%s is shown as %s, which omits default values of the spec's %s, or writes them"
-            + " differently. Show them as the spec does, or name the value of a missing key with"
-            + " @Variable(absent = ...)");
-    rejectIfTolerated(
-        answer,
-        expected,
-        new TolerantComparison(sample, Tolerance.values()),
-        "%s is shown as %s, which has other types or fields than the spec's %s. Convert it in a"
-            + " method with @Variable");
+    Finding finding = suspicion.describe();
+    context.recordUndecided(
+        Texts.format(
+            "it seems that %s%s, but the spec can be in too many states to be sure (the limit is"
+                + " %,d). Show more variables, or bound the steps that are not seen within the"
+                + " spec",
+            finding.kind().sentence(),
+            finding
+                .action()
+                .map(call -> ", at " + call + " after " + Texts.count(exchanges.size(), "step"))
+                .orElse(""),
+            context.widestScope().maxStates()));
   }
 
-  /**
-   * Throws {@code message}, with a place and its two values, if a comparison accepts the answer.
-   */
-  private void rejectIfTolerated(
-      Answer answer, List<SpecState> expected, TolerantComparison comparison, String message)
-      throws DriverException {
-    for (SpecState state : expected) {
-      List<Difference> differences = context.differences(answer.state(), state);
-      if (!differences.isEmpty()
-          && answer.state().entrySet().stream()
-              .allMatch(
-                  shown ->
-                      context.differences(new TreeMap<>(Map.ofEntries(shown)), state).isEmpty()
-                          || comparison.matches(
-                              new ValuePattern.Is(shown.getValue()), shown.getKey(), state))) {
-        Difference first = differences.getFirst();
-        throw new DriverException(
-            message.formatted(first.place(), first.logged(), first.spec()), "");
-      }
+  /** Describes an answer that the spec does not explain, or only with a violation. */
+  private Finding describe(Exchange exchange, Answer answer, PossibleStates fitting)
+      throws DriverException, SpecException {
+    ActionCall call = exchange.call();
+    SortedMap<Place, LoggedValue> observed = exchange.observed();
+    if (!fitting.candidates().isEmpty()) {
+      return Findings.withKind(
+          findings.difference(
+              Kind.FORBIDDEN, call, statesOf(fitting.candidates()), observed, allowed()),
+          Kind.FORBIDDEN,
+          "Next allows it, but it violates "
+              + fitting.candidates().getFirst().violation
+              + SPEC_FAULT_SUFFIX);
     }
+    List<ModelState> targets = targets(call);
+    if (!exchange.isAccepted()) {
+      if (possible().fitting(observed).isEmpty()) {
+        if (targets.isEmpty()) {
+          representation.rejectOtherRepresentation(answer, states());
+        }
+        return findings.difference(Kind.CHANGED_BY_REFUSAL, call, states(), observed, allowed());
+      }
+      Finding finding = findings.difference(Kind.REFUSED, call, targets, observed, allowed());
+      return exchange.reply() == Reply.REFUSED
+          ? finding
+          : Findings.withKind(finding, Kind.REFUSED, NOT_ASKED);
+    }
+    if (targets.isEmpty()) {
+      if (!exchange.rules().acceptsExactly()) {
+        representation.rejectOtherRepresentation(answer, states());
+      }
+      return Findings.withKind(
+          findings.difference(Kind.FORBIDDEN, call, targets, observed, allowed()),
+          Kind.FORBIDDEN,
+          ReturnedValues.explain(call, exchange.rules(), allowed()));
+    }
+    representation.rejectUnobservable(targets);
+    representation.rejectOtherRepresentation(answer, targets);
+    return findings.difference(Kind.OTHER_STATE, call, targets, observed, allowed());
   }
 
-  private Finding withOutcomesBeyondBounds(
-      Finding finding, SortedMap<Place, LoggedValue> observed, List<SpecState> wanted) {
-    List<SpecState> nearestFirst =
-        wanted.stream()
-            .sorted(Comparator.comparingInt(state -> context.differences(observed, state).size()))
-            .toList();
-    return Findings.withOutcomes(
-        finding,
-        nearestFirst.stream().map(context::values).distinct().toList(),
-        context.differences(observed, nearestFirst.getFirst()));
-  }
-
-  private StepOutcome checkRefused(ActionCall call, SortedSet<Integer> targets, Answer answer)
-      throws FindingException, DriverException, SpecException {
-    SortedSet<Integer> same = fitting(belief, answer.state());
-    if (same.isEmpty()) {
-      if (targets.isEmpty()) {
-        rejectOtherRepresentation(answer, currentStates());
-      }
-      return failUnlessBeyondBounds(
-          finding(Kind.CHANGED_BY_REFUSAL, call, belief, answer.state(), Optional.empty()));
-    }
-    SortedSet<Integer> staying = new TreeSet<>();
-    for (int state : same) {
-      if (mayRefuseIn(state, call)) {
-        staying.add(state);
-      }
-    }
-    if (!staying.isEmpty()) {
-      move(call, staying);
-      refusals.add(states.size() - 1);
-      if (enabledEverywhere(call)) {
-        context.reads().recordDeviation(call, /* isAccepted= */ false);
-      }
-      if (!targets.isEmpty()) {
-        return StepOutcome.WITHOUT_EFFECT;
-      }
-      return answer.reply() == Reply.REFUSED ? StepOutcome.REFUSED : StepOutcome.NOT_APPLICABLE;
-    }
-    if (context.freedom().mayRefuse().containsKey(call.name())) {
-      context.recordLeftOut(call.name());
-      leftOpen = true;
-      refused = true;
-      return StepOutcome.LEFT_OPEN;
-    }
-    Finding finding = finding(Kind.REFUSED, call, targets, answer.state(), Optional.empty());
-    return failUnlessBeyondBounds(
-        answer.reply() == Reply.REFUSED
-            ? finding
-            : Findings.withKind(finding, Kind.REFUSED, NOT_ASKED));
-  }
-
-  private boolean mayRefuseIn(int state, ActionCall call) throws SpecException {
-    if (context.rules(call).refusesExactly()) {
-      return !context.isAmong(call, space.calls(state));
-    }
-    SortedSet<Integer> targets = space.targets(state, call);
-    return targets.isEmpty() || targets.contains(state);
+  /** Returns the states that a call and the internal steps around it can lead to. */
+  private List<ModelState> targets(ActionCall call) throws SpecException {
+    Exchange unobserved =
+        new Exchange(
+            call,
+            new ActionRules(List.of(), true, true, false),
+            Reply.TAKEN,
+            List.of(),
+            new TreeMap<>());
+    List<Candidate> inside = possible().after(unobserved).candidates();
+    return statesOf(
+        inside.isEmpty() ? possible().copy(LAST_STEP).after(unobserved).candidates() : inside);
   }
 
   /**
@@ -502,218 +515,80 @@ public final class TrialWalk {
     try {
       offers = code.enabled();
     } catch (CodeFailure e) {
-      throw failed(e, Optional.empty());
+      throw new FindingException(findings.failed(e, Optional.empty(), Set.of()));
     }
     if (offers.isEmpty()) {
       return false;
     }
-    Set<ActionCall> allowed = context.allowed(belief);
-    for (LoggedCall offer : offers.get()) {
-      if (allowed.stream().noneMatch(call -> LoggedCalls.matches(offer, call))
-          && !context.freedom().mayAccept().containsKey(offer.action())) {
-        return failOffersUnlessBeyondBounds(offered(offer));
+    Optional<Finding> difference = compareOffers(offers.get());
+    if (difference.isEmpty()) {
+      return true;
+    }
+    if (!possible().isComplete()) {
+      PossibleStates wide = judgeWithoutBounds();
+      if (wide.closure().size() > possible().closure().size() || wide.wasCut()) {
+        // The code may be outside the bounds of the model.
+        return false;
       }
     }
-    for (ActionCall call : possibleCalls()) {
-      boolean offered = offers.get().stream().anyMatch(offer -> LoggedCalls.matches(offer, call));
-      if (!offered
-          && enabledEverywhere(call)
-          && Collections.disjoint(targets(call), belief)
-          && !context.freedom().mayRefuse().containsKey(call.name())) {
-        return failOffersUnlessBeyondBounds(
-            finding(Kind.NOT_OFFERED, call, targets(call), new TreeMap<>(), Optional.empty()));
+    throw new FindingException(difference.get());
+  }
+
+  private Optional<Finding> compareOffers(List<LoggedCall> offers) throws SpecException {
+    Set<ActionCall> allowed = allowed();
+    for (LoggedCall offer : offers) {
+      if (allowed.stream().anyMatch(call -> LoggedCalls.matches(offer, call))
+          || context.freedom().mayAccept().containsKey(offer.action())) {
+        continue;
+      }
+      Optional<ActionCall> call =
+          context.universe().stream()
+              .filter(known -> LoggedCalls.matches(offer, known))
+              .findFirst();
+      if (call.isEmpty() || context.forbids(call.get(), allowed)) {
+        Finding finding =
+            findings.difference(
+                Kind.OFFERED,
+                call.orElse(new ActionCall(offer.action(), List.of())),
+                List.of(),
+                new TreeMap<>(),
+                allowed);
+        return Optional.of(
+            call.isPresent()
+                ? finding
+                : Findings.withKind(finding, Kind.OFFERED, "it offers " + offer));
       }
     }
-    return true;
-  }
-
-  /** Throws a finding, or returns false if the code may be outside the bounds of the model. */
-  private boolean failOffersUnlessBeyondBounds(Finding finding)
-      throws FindingException, SpecException {
-    requireExplanation(finding, belief);
-    return false;
-  }
-
-  private void requireExplanation(Finding finding, Set<Integer> inside)
-      throws FindingException, SpecException {
-    if (!unbounded.explainsAnswers(inside)) {
-      throw new FindingException(
-          unbounded.wasCut() ? Findings.withDetails(finding, TRUNCATED_SEARCH_NOTE) : finding);
+    for (ActionCall call : allowed) {
+      if (offers.stream().noneMatch(offer -> LoggedCalls.matches(offer, call)) && mustOffer(call)) {
+        return Optional.of(
+            findings.difference(Kind.NOT_OFFERED, call, targets(call), new TreeMap<>(), allowed));
+      }
     }
+    return Optional.empty();
   }
 
-  private Finding offered(LoggedCall offer) throws SpecException {
-    Optional<ActionCall> call =
-        context.universe().stream().filter(known -> LoggedCalls.matches(offer, known)).findFirst();
-    Finding finding =
-        finding(
-            Kind.OFFERED,
-            call.orElse(new ActionCall(offer.action(), List.of())),
-            new TreeSet<>(),
-            new TreeMap<>(),
-            call.isPresent() ? falseConjunct(call.get()) : Optional.empty());
-    return call.isPresent()
-        ? finding
-        : Findings.withKind(finding, Kind.OFFERED, "it offers " + offer);
-  }
-
-  // ------------------------------------------------------------- the spec's side
-
-  private void move(ActionCall call, SortedSet<Integer> to) {
-    belief = to;
-    calls.add(call);
-    states.add(to.first());
-  }
-
-  private SortedSet<Integer> targets(ActionCall call) throws SpecException {
-    SortedSet<Integer> targets = new TreeSet<>();
-    for (int state : belief) {
-      targets.addAll(space.targets(state, call));
+  private boolean mustOffer(ActionCall call) throws SpecException {
+    if (!context.isCallable(call.name())
+        || context.freedom().mayRefuse().containsKey(call.name())
+        || context.endings().hasAny(call)) {
+      return false;
     }
-    return targets;
-  }
-
-  private boolean enabledEverywhere(ActionCall call) throws SpecException {
-    for (int state : belief) {
-      if (space.targets(state, call).isEmpty()) {
+    for (ModelState state : statesAtNextCall()) {
+      if (!context.isRequired(state, call) || context.mayStutter(state, call)) {
         return false;
       }
     }
     return true;
   }
 
-  /** Returns the calls that the state space has in any state that the spec can be in. */
-  public Set<ActionCall> possibleCalls() throws SpecException {
-    Set<ActionCall> known = new LinkedHashSet<>();
-    for (int state : belief) {
-      known.addAll(space.calls(state));
-    }
-    return known;
+  private PossibleStates possible() {
+    return Objects.requireNonNull(possible, "the walk has not started");
   }
 
-  private SortedSet<Integer> fitting(
-      SortedSet<Integer> candidates, SortedMap<Place, LoggedValue> observed) throws SpecException {
-    SortedSet<Integer> fitting = new TreeSet<>();
-    for (int state : candidates) {
-      if (context.fits(observed, state)) {
-        fitting.add(state);
-      }
-    }
-    return fitting;
-  }
-
-  private Map<String, TlaValue> values(int state) throws SpecException {
-    return context.values(state);
-  }
-
-  // ------------------------------------------------------------- findings
-
-  /** Returns the run so far, in terms of the spec. */
-  public List<TraceStep> run() throws SpecException {
-    List<TraceStep> run = new ArrayList<>();
-    for (int i = 0; i < states.size(); i++) {
-      run.add(
-          new TraceStep(
-              i == 0 ? Optional.empty() : Optional.of(calls.get(i - 1)), values(states.get(i))));
-    }
-    return run;
-  }
-
-  private FindingException failed(CodeFailure failure, Optional<ActionCall> call)
-      throws SpecException {
-    boolean mayRefuse = call.isPresent() && !context.isAmong(call.get(), context.allowed(belief));
-    context.causes().compute(call, (step, earlier) -> failure.getCause());
-    List<String> details = new ArrayList<>(failure.details());
-    call.stream().flatMap(this::nameRemarks).forEach(details::add);
-    if (failure.timedOut()) {
-      details.add(
-          code.typed().isPresent()
-              ? "If the code is only slow, raise stepTimeout."
-              : "If the code is only slow, raise --step-timeout, or stepTimeoutMillis in JUnit.");
-    } else if (mayRefuse && code.typed().isPresent()) {
-      details.add(
-          "If this exception refuses the step, list its class in refusedBy of @Action or @Query. A"
-              + " class without annotations needs a driver that calls it from such methods, and"
-              + " shows its state with @Variable.");
-    }
-    return new FindingException(
-        new Finding(
-            failure.timedOut() ? Kind.TIMED_OUT : Kind.CODE_FAILED,
-            run(),
-            call,
-            List.of(),
-            Optional.empty(),
-            new TreeMap<>(),
-            mayRefuse ? falseConjunct(call.get()) : Optional.empty(),
-            mayRefuse ? List.copyOf(context.allowed(belief)) : List.of(),
-            String.valueOf(failure.getMessage()),
-            details,
-            false,
-            List.of(),
-            context.aliases(),
-            refusals));
-  }
-
-  private Finding finding(
-      Kind kind,
-      ActionCall call,
-      Set<Integer> wanted,
-      SortedMap<Place, LoggedValue> observed,
-      Optional<Conjunct> guard)
-      throws SpecException {
-    context.crossCheck(belief);
-    List<Map<String, TlaValue>> outcomes = new ArrayList<>();
-    for (int state : nearestFirst(observed, wanted)) {
-      outcomes.add(values(state));
-    }
-    return new Finding(
-        kind,
-        run(),
-        Optional.of(call),
-        observed.isEmpty() ? List.of() : differences(observed, wanted),
-        outcomes.stream().findFirst(),
-        observed,
-        guard,
-        List.copyOf(context.allowed(belief)),
-        "",
-        nameRemarks(call).toList(),
-        false,
-        kind == Kind.CHANGED_BY_REFUSAL ? outcomes.subList(0, 1) : outcomes,
-        context.aliases(),
-        refusals);
-  }
-
-  /** Returns a remark if the step has no name of its own in the spec. */
-  private Stream<String> nameRemarks(ActionCall call) {
-    return context.isUnnamed(call)
-        ? Stream.of(
-            call.name()
-                + " is the next-state relation: this step is a part of it that has no name in the"
-                + " spec.")
-        : Stream.empty();
-  }
-
-  private List<Integer> nearestFirst(SortedMap<Place, LoggedValue> observed, Set<Integer> wanted)
-      throws SpecException {
-    Map<Integer, Integer> distances = new LinkedHashMap<>();
-    for (int state : wanted) {
-      distances.put(state, context.differences(observed, state).size());
-    }
-    return distances.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .toList();
-  }
-
-  private List<Difference> differences(SortedMap<Place, LoggedValue> observed, Set<Integer> wanted)
-      throws SpecException {
-    List<Integer> nearest = nearestFirst(observed, wanted);
-    return nearest.isEmpty() ? List.of() : context.differences(observed, nearest.getFirst());
-  }
-
-  private Optional<Conjunct> falseConjunct(ActionCall call) throws SpecException {
-    Spec spec = context.model().unbounded();
-    SpecState state = spec.state(values(belief.first()));
-    return FalseConjuncts.nearest(spec.explain(state, Replay.only(call)));
+  private static List<ModelState> statesOf(List<Candidate> candidates) {
+    return candidates.size() == 1
+        ? List.of(candidates.getFirst().state)
+        : candidates.stream().map(Candidate::state).distinct().toList();
   }
 }

@@ -6,11 +6,15 @@ import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Rerun;
 import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.DriveProgress;
 import dev.lockstep.driver.internal.code.CodeFailure;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.PipedImplementation;
 import dev.lockstep.driver.internal.cover.GraphTrial;
+import dev.lockstep.driver.internal.judge.FurtherSteps;
+import dev.lockstep.driver.internal.judge.TrialRules;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.driver.internal.summary.DriveWarnings;
 import dev.lockstep.driver.internal.walk.ScenarioTrial;
@@ -21,6 +25,9 @@ import dev.lockstep.trace.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Carries out one {@link DriveRequest}, and assesses what it has found. */
@@ -51,8 +58,8 @@ final class DriveEngine {
         "what may be accepted", options.freedom().mayAccept().keySet(), model);
     DriveSummary summary =
         request.plan.isPresent()
-            ? new WalkTrial(model, code, options, request.plan.get()).run()
-            : new GraphTrial(model, code, options, progress).run();
+            ? new WalkTrial(model, code, rules(), request.plan.get()).run()
+            : new GraphTrial(model, code, rules(), progress).run();
     List<Diagnostic> warnings =
         request.plan.isPresent() ? DriveWarnings.ofWalks(summary) : DriveWarnings.ofCover(summary);
     return new DriveResult(model, assess(summary, warnings), summary, request.plan);
@@ -60,9 +67,33 @@ final class DriveEngine {
 
   ReplayResult replay(Scenario scenario, Rerun.Audience audience)
       throws DriverException, SpecException {
-    DriveSummary summary = ScenarioTrial.run(model, code, scenario, request.options, audience);
+    DriveSummary summary = ScenarioTrial.run(model, code, scenario, rules(), audience);
     return new ReplayResult(
         model, assess(summary, DriveWarnings.ofWalks(summary)), scenario, summary.finding());
+  }
+
+  private TrialRules rules() throws DriverException {
+    Declarations declared = request.declared.and(code.declarations());
+    ActionNameValidator.check("internal", declared.internal(), model);
+    ActionNameValidator.check("mayEndAs", declared.endings().keySet(), model);
+    for (Set<String> others : declared.endings().values()) {
+      ActionNameValidator.check("mayEndAs", others, model);
+    }
+    // An action that the code takes by itself is tested, although no call can cause it.
+    SortedMap<String, String> unsupported = new TreeMap<>(code.unsupported());
+    unsupported.keySet().removeAll(declared.needingNoCall());
+    FurtherSteps.Notation notation =
+        code.typed().isPresent()
+            ? FurtherSteps.Notation.DRIVE
+            : code instanceof PipedImplementation
+                ? FurtherSteps.Notation.COMMAND
+                : FurtherSteps.Notation.DRIVER;
+    return new TrialRules(
+        request.options,
+        declared.forCodeWith(declared.endings().keySet()),
+        unsupported,
+        request.isToldStart,
+        notation);
   }
 
   private Assessment assess(DriveSummary summary, List<Diagnostic> warnings) {
@@ -70,9 +101,10 @@ final class DriveEngine {
       return Assessment.of(Outcome.VIOLATED, warnings);
     }
     Optional<Diagnostic> reason =
-        summary
-            .exhausted
-            .map(DriveCode.BUDGET::with)
+        warnings.stream()
+            .filter(warning -> warning.is(DriveCode.UNDECIDED))
+            .findFirst()
+            .or(() -> summary.exhausted.map(DriveCode.BUDGET::with))
             .or(() -> warnings.stream().filter(DriveEngine::preventsVerdict).findFirst());
     List<Diagnostic> others = new ArrayList<>(warnings);
     reason.ifPresent(others::remove);

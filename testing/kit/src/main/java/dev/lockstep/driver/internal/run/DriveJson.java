@@ -55,6 +55,14 @@ public final class DriveJson {
     summary.unsupported.forEach(document.putObject("unsupported")::put);
     summary.freedom.mayRefuse().forEach(document.putObject("mayRefuse")::put);
     summary.freedom.mayAccept().forEach(document.putObject("mayAccept")::put);
+    if (!summary.declared.isEmpty()) {
+      summary.declared.internal().forEach(document.putArray("internal")::add);
+      ObjectNode endings = document.putObject("mayEndAs");
+      summary
+          .declared
+          .endings()
+          .forEach((action, others) -> others.forEach(endings.putArray(action)::add));
+    }
     document.put("cutByBudget", summary.cut);
     summary.exhausted.ifPresent(reason -> document.put("reason", reason));
     summary.finding().ifPresent(found -> document.set("divergence", finding(found)));

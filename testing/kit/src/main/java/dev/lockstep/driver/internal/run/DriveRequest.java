@@ -5,6 +5,7 @@ import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.Rerun;
 import dev.lockstep.driver.TrialOptions;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveProgress;
 import dev.lockstep.driver.internal.WalkPlan;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
@@ -32,15 +33,20 @@ public final class DriveRequest {
   final boolean strict;
   final Optional<WalkPlan> plan;
 
-  private DriveRequest(TrialOptions options, boolean strict, Optional<WalkPlan> plan) {
-    this.plan = plan;
+  final Declarations declared;
+  final boolean isToldStart;
+
+  private DriveRequest(TrialOptions options, Builder builder) {
     this.options = options;
-    this.strict = strict;
+    this.strict = builder.strict;
+    this.plan = builder.plan;
+    this.declared = builder.declared;
+    this.isToldStart = builder.isToldStart;
   }
 
   /** Returns a request with the released options. */
   public static DriveRequest of(TrialOptions options) {
-    return new DriveRequest(options, /* strict= */ false, Optional.empty());
+    return new DriveRequest(options, builder());
   }
 
   /** Returns a builder with the defaults. */
@@ -80,7 +86,22 @@ public final class DriveRequest {
     private boolean strict;
     private Optional<WalkPlan> plan = Optional.empty();
 
+    private Declarations declared = Declarations.NONE;
+    private boolean isToldStart = true;
+
     private Builder() {}
+
+    /** Adds internal actions, and other endings of calls. */
+    public Builder declare(Declarations more) {
+      this.declared = declared.and(more);
+      return this;
+    }
+
+    /** Sets whether the code is told its initial state. If not, it may begin in any. */
+    public Builder toldStart(boolean isTold) {
+      this.isToldStart = isTold;
+      return this;
+    }
 
     /** Sets the limits on the states of the spec and on the time of the whole drive. */
     public Builder budget(Budget budget) {
@@ -162,8 +183,7 @@ public final class DriveRequest {
               freedom,
               moreSteps,
               keepGoing),
-          strict,
-          plan);
+          this);
     }
   }
 }

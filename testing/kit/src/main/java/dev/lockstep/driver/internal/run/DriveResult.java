@@ -143,6 +143,7 @@ public record DriveResult(
         .mayAccept()
         .forEach(
             (action, reason) -> lines.add("left open: " + action + " may be accepted: " + reason));
+    lines.addAll(SummaryText.declarations(summary));
     return lines;
   }
 

@@ -7,6 +7,7 @@ import dev.lockstep.driver.TrialReport;
 import dev.lockstep.driver.TrialReport.Coverage;
 import dev.lockstep.driver.TrialReport.NotTaken;
 import dev.lockstep.driver.TrialReport.OtherWaysTaken;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.kit.internal.Tasks;
 import dev.lockstep.tlc.ActionCall;
 import java.time.Duration;
@@ -47,6 +48,15 @@ public final class DriveSummary {
   public Optional<String> exhausted = Optional.empty();
   public Duration elapsed = Duration.ZERO;
   public Duration driving = Duration.ZERO;
+
+  /** The internal actions, and the other endings of calls. */
+  public Declarations declared = Declarations.NONE;
+
+  /** Whether the code took steps, even if it is unknown which steps of the graph they were. */
+  public boolean hasTakenSteps;
+
+  /** The number of initial states that the code did not begin in, because it chooses its own. */
+  public long unusedStarts;
 
   /** For each action that may be refused, how often the code refused it. */
   public SortedMap<String, Long> refusals = new TreeMap<>();

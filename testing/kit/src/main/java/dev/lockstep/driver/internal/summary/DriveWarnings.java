@@ -4,7 +4,6 @@ import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.kit.internal.Texts;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ public final class DriveWarnings {
     }
     List<Diagnostic> warnings = common(summary);
     if (summary.exhausted.isEmpty()) {
-      warnings.addAll(ofVacuity(summary.edges, summary.observed));
+      warnings.addAll(ofVacuity(summary));
     }
     if (summary.notSupported > 0) {
       warnings.add(
@@ -36,6 +35,7 @@ public final class DriveWarnings {
             .filter(action -> action.getValue().all() == 0)
             .map(Map.Entry::getKey)
             .filter(action -> !summary.unsupported.containsKey(action))
+            .filter(action -> !summary.declared.uncalled().contains(action))
             .toList();
     if (!impossible.isEmpty() && !summary.cut) {
       warnings.add(
@@ -53,7 +53,7 @@ public final class DriveWarnings {
       return List.of();
     }
     List<Diagnostic> warnings = common(summary);
-    warnings.addAll(ofVacuity(summary.edges, summary.observed));
+    warnings.addAll(ofVacuity(summary));
     return inOrder(warnings);
   }
 
@@ -74,15 +74,15 @@ public final class DriveWarnings {
     return warnings;
   }
 
-  private static List<Diagnostic> ofVacuity(long taken, Collection<String> observed) {
+  private static List<Diagnostic> ofVacuity(DriveSummary summary) {
     List<Diagnostic> warnings = new ArrayList<>();
-    if (observed.isEmpty()) {
+    if (summary.observed.isEmpty()) {
       warnings.add(
           DriveCode.VACUOUS.with(
               "the adapter shows no variable of the spec, so no state of the code was compared with"
                   + " it; let it show some"));
     }
-    if (taken == 0) {
+    if (summary.edges == 0 && !summary.hasTakenSteps) {
       warnings.add(DriveCode.VACUOUS.with("the code was not seen to take any step of the spec"));
     }
     return warnings;

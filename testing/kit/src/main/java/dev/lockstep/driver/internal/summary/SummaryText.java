@@ -47,6 +47,7 @@ public final class SummaryText {
     lines.addAll(actions(summary));
     lines.addAll(forbidden(summary));
     lines.addAll(leftOut(summary));
+    lines.addAll(declarations(summary));
     return lines;
   }
 
@@ -194,6 +195,27 @@ public final class SummaryText {
         .mayAccept()
         .forEach(
             (action, reason) -> lines.add("left open: " + action + " may be accepted: " + reason));
+    return lines;
+  }
+
+  /** Returns the lines about the steps and the initial states that the code chooses itself. */
+  public static List<String> declarations(DriveSummary summary) {
+    List<String> lines = new ArrayList<>();
+    if (!summary.declared.internal().isEmpty()) {
+      lines.add(
+          "internal, so any call may take them: " + String.join(", ", summary.declared.internal()));
+    }
+    summary
+        .declared
+        .endings()
+        .forEach(
+            (action, others) -> lines.add(action + " may end as " + String.join(" or ", others)));
+    if (summary.unusedStarts > 0) {
+      lines.add(
+          "the code chooses its start, so the totals leave out what only "
+              + Texts.count(summary.unusedStarts, "other initial state")
+              + " would reach");
+    }
     return lines;
   }
 }

@@ -4,11 +4,11 @@ import dev.lockstep.diagram.Changes;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Rerun.Audience;
 import dev.lockstep.driver.Rerun.Shown;
-import dev.lockstep.driver.TrialOptions;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.judge.FindingException;
 import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialRules;
 import dev.lockstep.driver.internal.judge.TrialWalk;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.kit.internal.LoggedCalls;
@@ -22,11 +22,9 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 
 /** Replays the steps of a {@link Scenario} against the code, one at a time. */
 public final class ScenarioTrial {
@@ -38,23 +36,22 @@ public final class ScenarioTrial {
       BoundedModel model,
       CodeUnderTest code,
       Scenario scenario,
-      TrialOptions options,
+      TrialRules rules,
       Audience audience)
       throws DriverException, SpecException {
 
-    StateGraph graph = Explorer.explore(model.spec(), options.exploration(), progress -> {});
-    Set<ActionCall> universe = new LinkedHashSet<>(graph.calls());
-    universe.removeIf(call -> code.unsupported().containsKey(call.name()));
-    TrialContext context = TrialContext.of(model, code, graph, universe, options.freedom());
-    TrialWalk walk = new TrialWalk(context, code);
+    StateGraph graph =
+        Explorer.explore(model.spec(), rules.options().exploration(), progress -> {});
+    TrialContext context = TrialContext.ofGraph(model, code, rules, graph, graph.calls());
+    TrialWalk walk = new TrialWalk(context, code, start(scenario, context));
     DriveSummary summary = new DriveSummary();
     int replayed = 0;
     try {
-      walk.start(start(scenario, context));
+      walk.start();
       for (int i = 0; i < scenario.events().size() && !walk.isLeftOpen(); i++) {
         ActionCall call = call(scenario, i, context);
-        boolean allowed = context.allowed(walk.belief()).contains(call);
-        Map<String, TlaValue> before = context.values(walk.belief().first());
+        boolean allowed = context.mayTake(call, walk.allowed());
+        Map<String, TlaValue> before = context.space().values(walk.states().getFirst());
         TrialWalk.StepOutcome outcome = walk.take(call);
         replayed++;
         summary.edges += outcome == TrialWalk.StepOutcome.TAKEN ? 1 : 0;
@@ -65,7 +62,7 @@ public final class ScenarioTrial {
                 call,
                 allowed,
                 outcome.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                Changes.between(before, context.values(walk.belief().first()))));
+                Changes.between(before, context.space().values(walk.states().getFirst()))));
       }
       if (!walk.isLeftOpen()) {
         walk.askEnabled();
@@ -107,11 +104,10 @@ public final class ScenarioTrial {
                     "A scenario belongs to a model: give the one that it was written for."));
   }
 
-  private static int start(Scenario scenario, TrialContext context)
-      throws DriverException, SpecException {
+  private static int start(Scenario scenario, TrialContext context) throws DriverException {
     context.checkPlaces(scenario.header().state().keySet());
-    for (int state = 0; state < context.space().initialStates(); state++) {
-      if (context.fits(scenario.header().state(), state)) {
+    for (int state = 0; state < context.space().starts().size(); state++) {
+      if (context.fits(scenario.header().state(), context.space().starts().get(state))) {
         return state;
       }
     }

@@ -1,8 +1,7 @@
 package dev.lockstep.driver.internal.walk;
 
-import dev.lockstep.driver.internal.judge.LazySpace;
+import dev.lockstep.driver.internal.judge.ModelState;
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ final class StepChooser {
   private final boolean weighsActions;
   private final boolean weighsArguments;
   private final Map<Object, Double> weights = new HashMap<>();
-  private final Set<Integer> visited = new HashSet<>();
+  private final Set<ModelState> visited = new HashSet<>();
   private final int lastPhase;
   private final boolean isLong;
   private final Map<String, Double> penalties = new HashMap<>();
@@ -77,13 +76,12 @@ final class StepChooser {
     this.remaining = isLong || growing.isPresent() ? maxLength : Math.ceilDiv(maxLength, 8);
   }
 
-  /** Returns the next step, or empty at the end of the walk. */
-  Optional<ActionCall> next(LazySpace space, int state) throws SpecException {
-    Map<ActionCall, List<SpecState>> steps = space.steps(state);
-    if (steps.isEmpty() || remaining == 0) {
+  /** Returns one of the steps from a state, or empty at the end of the walk. */
+  Optional<ActionCall> next(ModelState state, Map<ActionCall, List<SpecState>> steps) {
+    if (remaining == 0) {
       return Optional.empty();
     }
-    TlaValue value = growing.map(space.state(state)::get).orElse(TlaValue.of(0));
+    TlaValue value = growing.map(state.bounded()::get).orElse(TlaValue.of(0));
     long size = size(value, sumsParts);
     boolean hasProgressed = growing.isPresent() ? size > largest : visited.add(state);
     largest = Math.max(largest, size);

@@ -2,9 +2,10 @@ package dev.lockstep.driver.internal.walk;
 
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Finding;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.judge.FindingException;
 import dev.lockstep.driver.internal.judge.Findings;
-import dev.lockstep.driver.internal.judge.LazySpace;
+import dev.lockstep.driver.internal.judge.ModelState;
 import dev.lockstep.driver.internal.judge.TrialContext;
 import dev.lockstep.driver.internal.judge.TrialWalk;
 import dev.lockstep.tlc.ActionCall;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +31,7 @@ final class WalkShrinker {
   private static final int MAX_SLIDING_BLOCK = 4;
 
   private final TrialContext context;
-  private final Supplier<TrialWalk> walks;
+  private final CodeUnderTest code;
   private final int start;
   private final long startNanos = System.nanoTime();
   private Finding best;
@@ -40,9 +40,9 @@ final class WalkShrinker {
   /** A step of the walk, with whether the spec allowed it and whether it changed the state. */
   private record Attempt(ActionCall call, boolean wasAllowed, boolean hadEffect) {}
 
-  WalkShrinker(TrialContext context, Supplier<TrialWalk> walks, int start, Finding found) {
+  WalkShrinker(TrialContext context, CodeUnderTest code, int start, Finding found) {
     this.context = context;
-    this.walks = walks;
+    this.code = code;
     this.start = start;
     this.best = found;
   }
@@ -119,12 +119,12 @@ final class WalkShrinker {
 
   /** Takes the steps, and keeps them if they show the difference. */
   private boolean reproduces(List<Attempt> candidate) throws DriverException {
-    TrialWalk walk = walks.get();
+    TrialWalk walk = new TrialWalk(context, code, start);
     List<Attempt> taken = new ArrayList<>();
     try {
-      walk.start(start);
+      walk.start();
       for (Attempt attempt : candidate) {
-        if (walk.isLeftOpen() || walk.belief().size() > LazySpace.MAX_CANDIDATES) {
+        if (walk.isLeftOpen() || walk.states().size() > TrialContext.MAX_WALK_STATES) {
           return false;
         }
         Set<ActionCall> allowed = walk.possibleCalls();
@@ -135,12 +135,12 @@ final class WalkShrinker {
                     .filter(other -> shape(other).equals(shape(attempt.call())))
                     .findFirst();
         if (call.isPresent()) {
-          Set<Integer> before = walk.belief();
+          List<ModelState> before = walk.states();
           boolean isAllowed = context.isAmong(call.get(), allowed);
           taken.add(new Attempt(call.get(), isAllowed, true));
           walk.take(call.get());
           taken.set(
-              taken.size() - 1, new Attempt(call.get(), isAllowed, !before.equals(walk.belief())));
+              taken.size() - 1, new Attempt(call.get(), isAllowed, !before.equals(walk.states())));
         }
       }
       return false;

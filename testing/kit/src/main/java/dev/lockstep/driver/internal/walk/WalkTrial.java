@@ -11,25 +11,29 @@ import dev.lockstep.driver.internal.WalkPlan;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.judge.FindingException;
-import dev.lockstep.driver.internal.judge.LazySpace;
-import dev.lockstep.driver.internal.judge.ReadCheck;
-import dev.lockstep.driver.internal.judge.RequirementCheck;
+import dev.lockstep.driver.internal.judge.ModelState;
+import dev.lockstep.driver.internal.judge.StateSpace;
 import dev.lockstep.driver.internal.judge.TrialContext;
+import dev.lockstep.driver.internal.judge.TrialRules;
 import dev.lockstep.driver.internal.judge.TrialWalk;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tests an implementation along random or given walks, without a state graph. {@link TrialWalk}
@@ -47,7 +51,9 @@ public final class WalkTrial {
   private final CodeUnderTest code;
   private final TrialOptions options;
   private final WalkPlan plan;
-  private final LazySpace space;
+  private final StateSpace space;
+  private final Set<String> actions = new TreeSet<>();
+  private final SortedMap<String, String> unsupported;
   private final TrialContext context;
   private final SplittableRandom random;
   private final long startNanos = System.nanoTime();
@@ -69,30 +75,28 @@ public final class WalkTrial {
   private long notApplicable;
   private long beyondBounds;
 
-  public WalkTrial(BoundedModel model, CodeUnderTest code, TrialOptions options, WalkPlan plan)
-      throws SpecException {
+  public WalkTrial(BoundedModel model, CodeUnderTest code, TrialRules rules, WalkPlan plan)
+      throws DriverException, SpecException {
     this.code = code;
-    this.options = options;
+    this.options = rules.options();
+    this.unsupported = rules.unsupported();
     this.plan = plan;
-    RequirementCheck check = new RequirementCheck(model);
-    this.space =
-        new LazySpace(
-            model,
-            code.unsupported().keySet(),
-            check,
-            plan instanceof WalkPlan.Sample sample && sample.withinBounds());
     this.context =
-        new TrialContext(model, code, space, check, new ReadCheck(), Set.of(), options.freedom());
+        TrialContext.ofWalks(
+            model, code, rules, plan instanceof WalkPlan.Sample sample && sample.withinBounds());
+    this.space = context.space();
+    if (space.starts().isEmpty()) {
+      throw new DriverException(
+          "the model has no initial state", "Check Init and the constraints.");
+    }
+    model.spec().actionLabels().stream().filter(context::isCallable).forEach(actions::add);
     this.random = new SplittableRandom(options.seed());
-    this.walk = new TrialWalk(context, code);
+    this.walk = new TrialWalk(context, code, 0);
   }
 
   /** Drives the code. */
   public DriveSummary run() throws DriverException, SpecException {
-    if (space.initialStates() == 0) {
-      throw new DriverException(
-          "the model has no initial state", "Check Init and the constraints.");
-    }
+
     Optional<Finding> finding = Optional.empty();
     try {
       switch (plan) {
@@ -105,46 +109,31 @@ public final class WalkTrial {
           Optional.of(
               plan instanceof WalkPlan.Script
                   ? e.finding()
-                  : new WalkShrinker(context, this::newWalk, walk.firstState(), e.finding())
-                      .shrink());
+                  : new WalkShrinker(context, code, walk.firstState(), e.finding()).shrink());
     }
     code.finish();
-    space
-        .violatedBeyondBounds()
-        .map(
-            condition ->
-                condition
-                    + " is false in a state beyond the bounds of the model that fits the code;"
-                    + " raise the bounds to see the run, or walk withinBounds()")
-        .map(DriveCode.FALSE_BEYOND_BOUNDS::with)
-        .ifPresent(warnings::add);
+
     return summarize(finding);
   }
 
-  private TrialWalk newWalk() {
-    if (space.trim()) {
-      context.forgetStates();
-    }
-    return new TrialWalk(context, code);
-  }
-
   private void replay(StepScript script) throws FindingException, DriverException, SpecException {
-    if (script.start() < 0 || script.start() >= space.initialStates()) {
+    if (script.start() < 0 || script.start() >= space.starts().size()) {
       throw new DriverException(
           "the model has no initial state #" + (script.start() + 1),
           "Replay the steps with the model that they were found in.");
     }
     for (ActionCall call : script.calls()) {
-      if (!space.actions().contains(call.name())
+      if (!actions.contains(call.name())
           || context.model().spec().actions().getOrDefault(call.name(), List.of()).size()
               != call.arguments().size()) {
         throw new DriverException(
             "the model has no step " + call + " that the code supports",
-            "The actions are: " + String.join(", ", space.actions()) + ".");
+            "The actions are: " + String.join(", ", actions) + ".");
       }
     }
     walks++;
-    walk.start(script.start());
+    walk = new TrialWalk(context, code, script.start());
+    walk.start();
     for (ActionCall call : script.calls()) {
       if (walk.isLeftOpen()) {
         warnings.add(
@@ -165,10 +154,11 @@ public final class WalkTrial {
       throws FindingException, DriverException, SpecException {
     // Count the walks too, so that a spec without steps cannot cause an endless loop.
     while (walks < sample.steps().orElse(DEFAULT_STEPS) && mayContinue(sample)) {
-      walk = newWalk();
+
       StepChooser chooser =
           new StepChooser(random, walks++, context.model().spec().variables(), sample.maxLength());
-      walk.start(random.nextInt(space.initialStates()));
+      walk = new TrialWalk(context, code, random.nextInt(space.starts().size()));
+      walk.start();
       try {
         follow(chooser, sample);
       } catch (SpecException e) {
@@ -188,7 +178,7 @@ public final class WalkTrial {
         .forEach(context.reads()::recordRead);
     context.recordUntestedReads(options.probe());
     List<String> untaken =
-        space.actions().stream().filter(action -> !taken.containsKey(action)).toList();
+        actions.stream().filter(action -> !context.takenActions().contains(action)).toList();
     if (!untaken.isEmpty()) {
       warnings.add(
           DriveCode.UNTAKEN_ACTION.with(
@@ -196,21 +186,20 @@ public final class WalkTrial {
                   + String.join(", ", untaken)
                   + ", so that code was not tested"));
     }
-    new TreeMap<>(code.unsupported())
-        .forEach(
-            (action, reason) ->
-                warnings.add(
-                    DriveCode.UNSUPPORTED_ACTION.with(
-                        "the adapter does not support " + action + ": " + reason)));
+    unsupported.forEach(
+        (action, reason) ->
+            warnings.add(
+                DriveCode.UNSUPPORTED_ACTION.with(
+                    "the adapter does not support " + action + ": " + reason)));
   }
 
   private void follow(StepChooser chooser, WalkPlan.Sample sample)
       throws FindingException, DriverException, SpecException {
     while (!walk.isLeftOpen() && mayContinue(sample)) {
-      if (walk.belief().size() > LazySpace.MAX_CANDIDATES) {
+      if (walk.states().size() > TrialContext.MAX_WALK_STATES) {
         warnOfShortWalk(
             "over "
-                + LazySpace.MAX_CANDIDATES
+                + TrialContext.MAX_WALK_STATES
                 + " states fitted the observed values; show more variables");
         return;
       }
@@ -229,8 +218,7 @@ public final class WalkTrial {
           continue;
         }
       }
-      Optional<ActionCall> next =
-          chooser.next(space, List.copyOf(walk.belief()).get(random.nextInt(walk.belief().size())));
+      Optional<ActionCall> next = choose(chooser);
       if (next.isEmpty()) {
         return;
       }
@@ -240,6 +228,28 @@ public final class WalkTrial {
       knownCalls.add(next.get());
       take(next.get());
     }
+  }
+
+  /** Chooses a call that a random one of the possible states allows. */
+  private Optional<ActionCall> choose(StepChooser chooser) throws SpecException {
+    List<ModelState> states = walk.statesAtNextCall();
+    int first = random.nextInt(states.size());
+    for (int i = 0; i < states.size(); i++) {
+      ModelState state = states.get((first + i) % states.size());
+      Map<ActionCall, List<SpecState>> possible = space.requiredSteps(state);
+      Map<ActionCall, List<SpecState>> calls = new LinkedHashMap<>(possible);
+      calls.keySet().removeIf(call -> !actions.contains(call.name()));
+      for (ActionCall call : context.followsPaths() ? List.<ActionCall>of() : knownCalls) {
+        // A call may be possible only because it can end as another action.
+        if (!context.isAmong(call, possible.keySet()) && context.mayTake(call, possible.keySet())) {
+          calls.put(call, List.of(state.bounded()));
+        }
+      }
+      if (!calls.isEmpty()) {
+        return chooser.next(state, calls);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Tries a forbidden step, and returns whether the walk can continue. */
@@ -268,20 +278,20 @@ public final class WalkTrial {
   }
 
   private boolean isInside() {
-    return walk.belief().stream().allMatch(space::isInside);
+    return walk.states().stream().allMatch(ModelState::isInside);
   }
 
   private void take(ActionCall call) throws FindingException, DriverException, SpecException {
-    Set<Integer> before = walk.belief();
+    List<ModelState> before = walk.states();
     steps++;
     TrialWalk.StepOutcome outcome = walk.take(call);
     if (outcome == TrialWalk.StepOutcome.TAKEN) {
       taken.merge(call.name(), 1L, Long::sum);
-      beyondBounds += space.isInside(walk.belief().first()) ? 0 : 1;
-      if (!before.equals(walk.belief())) {
+      beyondBounds += walk.states().getFirst().isInside() ? 0 : 1;
+      if (!before.equals(walk.states())) {
         changingActions.add(call.name());
       }
-    } else if (!walk.isLeftOpen() && !context.isAmong(call, walk.possibleCalls())) {
+    } else if (!walk.isLeftOpen() && !context.mayTake(call, walk.possibleCalls())) {
       forbidden++;
       notApplicable += outcome == TrialWalk.StepOutcome.NOT_APPLICABLE ? 1 : 0;
     }
@@ -294,7 +304,7 @@ public final class WalkTrial {
   }
 
   private boolean mayContinue(WalkPlan.Sample sample) {
-    if (steps >= sample.steps().orElse(DEFAULT_STEPS)) {
+    if (steps >= sample.steps().orElse(DEFAULT_STEPS) || context.isUndecided()) {
       return false;
     }
     if (elapsed().compareTo(options.maxTime()) >= 0) {
@@ -326,7 +336,7 @@ public final class WalkTrial {
     summary.forbiddenTried = forbidden;
     summary.notApplicable = notApplicable;
     summary.beyondTried = beyondBounds;
-    summary.unsupported = new TreeMap<>(code.unsupported());
+
     summary.findings = finding.stream().toList();
     summary.cut = true;
     summary.exhausted = exhausted;

@@ -1,0 +1,70 @@
+package dev.lockstep.driver.internal;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The user's statements about calls that take other steps than their own. Instances are immutable.
+ *
+ * @param internal the operators whose steps the code may take within any call
+ * @param endings for an action, the other actions as which its call may end
+ * @param uncalled the declared actions that the code cannot be asked to take
+ */
+public record Declarations(
+    Set<String> internal, Map<String, Set<String>> endings, Set<String> uncalled) {
+
+  /** No statement: each call is one step of its own action. */
+  public static final Declarations NONE = new Declarations(Set.of(), Map.of(), Set.of());
+
+  /** Returns these declarations with further internal actions. */
+  public Declarations withInternal(Collection<String> actions) {
+    Set<String> all = new TreeSet<>(internal);
+    all.addAll(actions);
+    return new Declarations(all, endings, uncalled);
+  }
+
+  /** Returns these declarations with further ways for the calls of some actions to end. */
+  public Declarations withEndings(Map<String, ? extends Collection<String>> more) {
+    Map<String, Set<String>> all = new TreeMap<>(endings);
+    more.forEach(
+        (action, others) -> {
+          Set<String> names = new TreeSet<>(endingsOf(action));
+          names.addAll(others);
+          names.remove(action);
+          all.put(action, names);
+        });
+    return new Declarations(internal, all, uncalled);
+  }
+
+  /** Returns the union of two sets of declarations. */
+  public Declarations and(Declarations other) {
+    return withInternal(other.internal).withEndings(other.endings);
+  }
+
+  /** Returns these declarations for code that can be asked to take the given actions. */
+  public Declarations forCodeWith(Set<String> callable) {
+    Set<String> names = needingNoCall();
+    names.removeAll(callable);
+    return new Declarations(internal, endings, names);
+  }
+
+  /** Returns the other actions as which a call of {@code action} may end. */
+  public Set<String> endingsOf(String action) {
+    return endings.getOrDefault(action, Set.of());
+  }
+
+  /** Returns the actions that the code can take without being asked for them. */
+  public Set<String> needingNoCall() {
+    Set<String> names = new TreeSet<>(internal);
+    endings.values().forEach(names::addAll);
+    return names;
+  }
+
+  /** Returns whether nothing is declared. */
+  public boolean isEmpty() {
+    return internal.isEmpty() && endings.isEmpty();
+  }
+}
