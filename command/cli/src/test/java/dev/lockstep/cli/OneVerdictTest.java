@@ -8,6 +8,7 @@ import dev.lockstep.api.Design;
 import dev.lockstep.api.HistoryCheck;
 import dev.lockstep.api.Query;
 import dev.lockstep.api.Variable;
+import dev.lockstep.causality.Order;
 import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.cli.internal.cluster.ShellNode;
 import dev.lockstep.common.internal.result.Assessment;
@@ -171,6 +172,124 @@ final class OneVerdictTest {
     // This setting repeats the configuration, but makes the design write its own.
     assertDesign(
         found, design(source).withInvariants(config.replace("INVARIANT ", "")), Design::prove);
+  }
+
+  @Test
+  void the_options_of_a_proof_have_one_effect() throws Exception {
+    SpecSource source = write("Counter", COUNTER, "SPECIFICATION Spec INVARIANT TypeOK");
+    Path byCommand = Files.createDirectory(folder.resolve("command"));
+    Path byDesign = folder.resolve("design");
+
+    assertAgree(
+        Verdict.HOLDS,
+        design(source).withEffort(1).inferProof(byDesign),
+        "prove",
+        specOption(source),
+        "--effort=1",
+        "--infer",
+        "--out=" + byCommand);
+    try (Stream<Path> proofs = Files.list(byCommand)) {
+      Path proof = proofs.findFirst().orElseThrow();
+      assertThat(byDesign.resolve(proof.getFileName())).content().contains("THEOREM");
+    }
+    String missing = folder.resolve("no-solver").toString();
+    assertThat(CommandRun.of("prove", specOption(source), "--solver=" + missing).err())
+        .contains("no-solver");
+    assertThat(catchThrowable(design(source).withSolver(missing)::prove))
+        .hasMessageContaining("no-solver");
+    assertThat(catchThrowable(design(source).withEffort(1000)::prove))
+        .hasMessageContaining("the effort must be from 1");
+  }
+
+  @Test
+  void the_options_of_a_validation_have_one_effect() throws Exception {
+    SpecSource source = write("Owners", OWNERS, "SPECIFICATION Spec INVARIANT OneOwner");
+    String spec = specOption(source);
+    Design design = design(source);
+    Design unchecked = design.withoutInvariantsInLogs();
+    Path both = log("both", "{'steps':[],'state':{'owners':['n1','n2']}}");
+
+    assertAgree(
+        Verdict.VIOLATED,
+        design.withHidden(2, "Claim").validate(both),
+        "validate",
+        spec,
+        "--hidden=Claim",
+        "--hidden-max=2",
+        both.toString());
+    assertAgree(
+        Verdict.HOLDS,
+        unchecked.withHidden(2, "Claim").validate(both),
+        "validate",
+        spec,
+        "--no-invariants",
+        "--hidden=Claim",
+        "--hidden-max=2",
+        both.toString());
+    assertAgree(
+        Verdict.INCONCLUSIVE,
+        unchecked.withHidden(1, "Claim").validate(both),
+        "validate",
+        spec,
+        "--no-invariants",
+        "--hidden=Claim",
+        both.toString());
+
+    // The clocks put the claim of n2 first, and the values put it last.
+    Path one =
+        log(
+            "nodes/n1",
+            "{'node':'n1','clock':2,'action':'Claim','args':['n1'],'state':{'owners':['n1']}}");
+    Path two = log("nodes/n2", "{'node':'n2','clock':1,'action':'Claim','args':['n2']}");
+    assertAgree(
+        Verdict.VIOLATED,
+        unchecked.validateMerged(one.getParent()),
+        "validate",
+        spec,
+        "--no-invariants",
+        "--merge",
+        one.getParent().toString());
+    assertAgree(
+        Verdict.HOLDS,
+        unchecked.validateMerged(Order.LOGS, one, two),
+        "validate",
+        spec,
+        "--no-invariants",
+        "--merge",
+        "--order=logs",
+        one.toString(),
+        two.toString());
+
+    String claim = "{'action':'Claim','args':['%s']}";
+    Path repeated =
+        log("repeated", claim.formatted("n1"), claim.formatted("n1"), claim.formatted("n2"));
+    Path byCommand = folder.resolve("command.ndjson");
+    Path byDesign = folder.resolve("design.ndjson");
+    assertAgree(
+        Verdict.VIOLATED,
+        design.shrink(repeated, byDesign),
+        "validate",
+        spec,
+        "--shrink=" + byCommand,
+        repeated.toString());
+    assertThat(Files.readAllLines(byDesign)).hasSize(3).isEqualTo(Files.readAllLines(byCommand));
+  }
+
+  private static void assertAgree(
+      Verdict expected, dev.lockstep.api.Result result, String... arguments) {
+    CommandRun run = CommandRun.of(arguments);
+
+    assertThat(result.verdict()).as("%s", result).isEqualTo(expected);
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(expected.exitCode());
+    assertThat(warnings(run.out())).isEqualTo(result.warnings());
+  }
+
+  private Path log(String name, String... events) throws IOException {
+    Path file = folder.resolve(name + ".ndjson");
+    Files.createDirectories(file.getParent());
+    String text =
+        "{'lockstep-trace':1,'spec':'Owners','constants':{}}\n" + String.join("\n", events) + "\n";
+    return Files.writeString(file, text.replace('\'', '"'));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.lockstep.api;
 
+import dev.lockstep.causality.Order;
 import dev.lockstep.design.internal.Definition;
 import dev.lockstep.design.internal.DesignSettings;
 import dev.lockstep.design.internal.Failures;
@@ -16,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -153,6 +155,50 @@ public final class Design {
     return change(settings -> settings.mapping = name);
   }
 
+  /**
+   * Returns a design whose validations insert steps that the logs omit.
+   *
+   * @param max the largest number of such steps before an event. If only a larger number explains a
+   *     log, the result is inconclusive
+   * @param actions the actions of these steps. Without any, they are the hidden actions of the
+   *     mapping
+   */
+  public Design withHidden(int max, String... actions) {
+    require(max >= 0, "the number of hidden steps must not be negative, but is " + max);
+    return change(
+        settings -> {
+          settings.hiddenMax = OptionalInt.of(max);
+          settings.hidden = identifiers(actions);
+        });
+  }
+
+  /**
+   * Returns a design whose validations do not check invariants and properties, but warn of that.
+   */
+  public Design withoutInvariantsInLogs() {
+    return change(settings -> settings.checksInvariantsInLogs = false);
+  }
+
+  /**
+   * Returns a design whose proofs try each obligation in this positive number of rounds. Each round
+   * doubles the solver's limits.
+   */
+  public Design withEffort(int rounds) {
+    require(rounds > 0, "the effort must be positive, but is " + rounds);
+    return change(settings -> settings.effort = OptionalInt.of(rounds));
+  }
+
+  /**
+   * Returns a design whose proofs use another solver than the bundled Z3.
+   *
+   * @param command the words of a command that reads SMT-LIB from standard input, such as {@code
+   *     cvc5}
+   */
+  public Design withSolver(String... command) {
+    require(command.length > 0, "the solver needs a command, such as cvc5");
+    return change(settings -> settings.solver = List.of(command));
+  }
+
   /** Returns a design whose checks are inconclusive if they would hold with a warning. */
   public Design strict() {
     return change(settings -> settings.strict = true);
@@ -195,7 +241,19 @@ public final class Design {
    *     or if its solver fails
    */
   public Result prove(String... invariants) {
-    return Failures.unchecked(() -> SpecChecks.prove(definition, identifiers(invariants)));
+    return Failures.unchecked(
+        () -> SpecChecks.prove(definition, identifiers(invariants), Optional.empty()));
+  }
+
+  /**
+   * Works like {@link #prove}, but searches for the lemmas that the proof lacks, as {@code lockstep
+   * prove --infer} does.
+   *
+   * @param folder the folder in which a module with the proof is created. No file is replaced
+   */
+  public Result inferProof(Path folder, String... invariants) {
+    return Failures.unchecked(
+        () -> SpecChecks.prove(definition, identifiers(invariants), Optional.of(folder)));
   }
 
   /**
@@ -209,6 +267,46 @@ public final class Design {
   /** Validates a log whose format, names or values are described by the file of a mapping. */
   public Result validate(Path log, Path mapping) {
     return logs.validate(log, Optional.of(mapping), this::resultOf);
+  }
+
+  /**
+   * Validates one run whose events are in several logs, such as one for each node, as {@code
+   * lockstep validate --merge} does. The clocks or messages in the logs order their events.
+   *
+   * @param files the logs, or folders that hold them
+   */
+  public Result validateMerged(Path... files) {
+    return validateMerged(Order.AUTO, files);
+  }
+
+  /** Works like {@link #validateMerged(Path...)}, with a rule that orders the events. */
+  public Result validateMerged(Order order, Path... files) {
+    return logs.validateMerged(List.of(files), order, this::resultOf);
+  }
+
+  /**
+   * Validates a log. If it is violated, also writes the events that are needed to reject it for the
+   * same reason, as {@code lockstep validate --shrink} does.
+   *
+   * @param shrunk the file for these events. It is in the trace format, so it needs no mapping
+   */
+  public Result shrink(Path log, Path shrunk) {
+    require(
+        !log.toAbsolutePath().normalize().equals(shrunk.toAbsolutePath().normalize()),
+        "the shrunk run would replace the log " + log + "; name another file");
+    return logs.validate(
+        log,
+        Optional.empty(),
+        found -> {
+          Result result = resultOf(found);
+          return Failures.unchecked(() -> found.shrink(shrunk))
+              .map(
+                  run ->
+                      result.withNote(
+                          "Shrunk from %d to %d events: %s"
+                              .formatted(run.before(), run.events().size(), shrunk)))
+              .orElse(result);
+        });
   }
 
   /**

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * command. A check alone fails no test: call {@link #assertHolds} or {@link #assertViolated()}.
  *
  * <p>Messages name the command's options. A result that does not hold adds the matching Java
- * methods, or says that an option such as {@code --effort} needs the command.
+ * methods.
  *
  * <p>A result that does not hold has an HTML report in {@code target/lockstep-reports}, or in
  * {@code build/lockstep-reports} under Gradle. The system property {@code lockstep.reports} chooses
@@ -36,26 +35,26 @@ public final class Result {
 
   private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]*");
   private static final Map<String, String> METHODS =
-      Map.of(
-          "--budget-seconds", "Design.withTimeLimit",
-          "--budget-states", "Design.withMaxStates",
-          "--config", "Design.withConfig",
-          "--constants", "Design.with",
-          "--invariant", "Design.prove",
-          "--mapping", "Design.withMapping",
-          "--no-deadlock", "Design.withoutDeadlockCheck",
-          "--path", "Design.withPath",
-          "--step-timeout", "Drive.stepTimeout",
-          "--strict", "Design.strict");
-  private static final Set<String> COMMAND_ONLY =
-      Set.of(
-          "--effort",
-          "--hidden-max",
-          "--infer",
-          "--merge",
-          "--no-invariants",
-          "--shrink",
-          "--solver");
+      Map.ofEntries(
+          Map.entry("--budget-seconds", "Design.withTimeLimit"),
+          Map.entry("--budget-states", "Design.withMaxStates"),
+          Map.entry("--config", "Design.withConfig"),
+          Map.entry("--constants", "Design.with"),
+          Map.entry("--effort", "Design.withEffort"),
+          Map.entry("--hidden", "Design.withHidden"),
+          Map.entry("--hidden-max", "Design.withHidden"),
+          Map.entry("--infer", "Design.inferProof"),
+          Map.entry("--invariant", "Design.prove"),
+          Map.entry("--mapping", "Design.withMapping"),
+          Map.entry("--merge", "Design.validateMerged"),
+          Map.entry("--no-deadlock", "Design.withoutDeadlockCheck"),
+          Map.entry("--no-invariants", "Design.withoutInvariantsInLogs"),
+          Map.entry("--order", "Design.validateMerged"),
+          Map.entry("--path", "Design.withPath"),
+          Map.entry("--shrink", "Design.shrink"),
+          Map.entry("--solver", "Design.withSolver"),
+          Map.entry("--step-timeout", "Drive.stepTimeout"),
+          Map.entry("--strict", "Design.strict"));
 
   private final Assessment assessment;
   private final String text;
@@ -118,12 +117,6 @@ public final class Result {
         OPTION.matcher(text).results().map(MatchResult::group).distinct().toList()) {
       if (METHODS.containsKey(option)) {
         result = result.withNote("In Java, use " + METHODS.get(option) + " for " + option + ".");
-      } else if (COMMAND_ONLY.contains(option)) {
-        result =
-            result.withNote(
-                "The Java API has no method for "
-                    + option
-                    + ". To use it, run the lockstep command.");
       }
     }
     return result;

@@ -18,9 +18,11 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** Runs the two checks that concern only the spec: model checking and proof. */
@@ -57,7 +59,7 @@ final class SpecChecks {
         file -> RunsPage.write(file, "check", title, Map.of(), CheckReport.of(all)));
   }
 
-  static Result prove(Definition design, List<String> invariants)
+  static Result prove(Definition design, List<String> invariants, Optional<Path> inferenceFolder)
       throws SpecException, IOException {
     ProofService prover =
         ServiceLoader.load(ProofService.class, ProofService.class.getClassLoader())
@@ -71,14 +73,18 @@ final class SpecChecks {
     if (design.files().isPresent()) {
       design.requireNoAddedProperties("a proof");
       Design.require(
+          inferenceFolder.isEmpty(), "a protocol of the catalog has its own proof: call prove()");
+      Design.require(
           invariants.isEmpty(),
           "a proof of the catalog has its own theorems: call prove() without arguments");
     }
+    ProofService.Settings settings =
+        new ProofService.Settings(
+            design.strict(), design.timeLimit(), design.effort(), design.solver(), inferenceFolder);
     var found =
         design.files().isPresent()
-            ? prover.prove(design.files().get(), design.strict(), design.timeLimit())
-            : prover.prove(
-                design.sourceWithOptionalConfig(), invariants, design.strict(), design.timeLimit());
+            ? prover.prove(design.files().get(), settings)
+            : prover.prove(design.sourceWithOptionalConfig(), invariants, settings);
     ShownRun shown =
         new ShownRun(design.title(), Verdicts.of(found.assessment().outcome()))
             .listing(found.text());

@@ -141,7 +141,8 @@ final class DesignTest {
     assertThat(deadlock.toString()).contains("use Design.withoutDeadlockCheck for --no-deadlock");
     assertThat(OWNERS.with("Max", 2).check().toString()).doesNotContain("In Java");
     Result proof = Result.of(deadlock.assessment(), "the solver needs a higher --effort.");
-    assertThat(proof.withOptionsExplained().toString()).contains("has no method for --effort");
+    assertThat(proof.withOptionsExplained().toString())
+        .contains("use Design.withEffort for --effort");
   }
 
   @Test

@@ -8,12 +8,14 @@ import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.evidence.Causes;
+import dev.lockstep.evidence.Shrunk;
 import dev.lockstep.report.Report;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.internal.ValidationReason;
 import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +55,12 @@ public final class ValidationResult implements Result {
             .findFirst();
     String text = ValidationText.plain("", run, causes, request.specs().stepNames());
     return text.lines().skip(1).map(line -> line.replaceFirst("^  ", "")).toList();
+  }
+
+  /** Writes the first violated run of a single log to a file, {@linkplain LogShrinking shrunk}. */
+  public Optional<Shrunk> shrink(Path file)
+      throws TraceException, SpecException, IOException, InterruptedException {
+    return LogShrinking.shrink(request, logs, /* keepsValues= */ false, (tried, left) -> {}, file);
   }
 
   /** Returns the first error of a log that is bad input. */

@@ -5,9 +5,11 @@ import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The prover as a service for {@link java.util.ServiceLoader}, so that only users who prove depend
@@ -15,11 +17,23 @@ import java.util.Optional;
  * IllegalStateException} if the solver fails.
  */
 public interface ProofService {
+  /**
+   * The options of a proof.
+   *
+   * @param solver the command of a solver, or an empty list for the bundled one
+   * @param inferenceFolder where an inferred proof is written, if inference is asked for
+   */
+  record Settings(
+      boolean strict,
+      Optional<Duration> limit,
+      OptionalInt effort,
+      List<String> solver,
+      Optional<Path> inferenceFolder) {}
+
   /** Proves the given invariants of a spec, or its theorems if the list is empty. */
-  Result prove(SpecSource spec, List<String> invariants, boolean strict, Optional<Duration> limit)
-      throws SpecException;
+  Result prove(SpecSource spec, List<String> invariants, Settings settings)
+      throws SpecException, IOException;
 
   /** Checks the proofs of a protocol of the catalog. */
-  Result prove(SpecFiles files, boolean strict, Optional<Duration> limit)
-      throws SpecException, IOException;
+  Result prove(SpecFiles files, Settings settings) throws SpecException, IOException;
 }

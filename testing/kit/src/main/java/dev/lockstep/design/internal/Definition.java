@@ -5,6 +5,7 @@ import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.check.internal.CheckSubject;
+import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.mapping.internal.translation.SpecWords;
 import dev.lockstep.paths.BoundedModel;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -95,6 +97,27 @@ public final class Definition {
 
   public OptionalLong maxStates() {
     return settings.maxStates;
+  }
+
+  /** Returns the number of rounds of attempts for each obligation of a proof, if it is set. */
+  public OptionalInt effort() {
+    return settings.effort;
+  }
+
+  /** Returns the command of the solver, or an empty list for the bundled one. */
+  public List<String> solver() {
+    return settings.solver;
+  }
+
+  /** Sets the options of a validation that the user has chosen. */
+  void configure(ValidationRequest.Builder request) {
+    request
+        .strict(settings.strict)
+        .hidden(settings.hidden)
+        .invariants(settings.checksInvariantsInLogs);
+    settings.hiddenMax.ifPresent(request::hiddenMax);
+    settings.timeLimit.ifPresent(request::maxTime);
+    settings.maxStates.ifPresent(request::maxStates);
   }
 
   /** Returns the files of the protocol, if the spec comes from the catalog. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -23,6 +24,16 @@ public final class DesignSettings {
   public final Map<String, Object> constants = new LinkedHashMap<>();
   public final List<String> invariants = new ArrayList<>();
   public final List<String> properties = new ArrayList<>();
+
+  /** The actions that logs omit; empty for those of the mapping. */
+  public List<String> hidden = List.of();
+
+  /** The command of a solver; empty for the bundled one. */
+  public List<String> solver = List.of();
+
+  public OptionalInt hiddenMax = OptionalInt.empty();
+  public OptionalInt effort = OptionalInt.empty();
+  public boolean checksInvariantsInLogs = true;
   public boolean allowsDeadlock;
   public boolean strict;
   public Optional<Duration> timeLimit = Optional.empty();
@@ -38,6 +49,11 @@ public final class DesignSettings {
     copy.properties.addAll(properties);
     copy.allowsDeadlock = allowsDeadlock;
     copy.strict = strict;
+    copy.hidden = hidden;
+    copy.hiddenMax = hiddenMax;
+    copy.solver = solver;
+    copy.effort = effort;
+    copy.checksInvariantsInLogs = checksInvariantsInLogs;
     copy.timeLimit = timeLimit;
     copy.maxStates = maxStates;
     return copy;

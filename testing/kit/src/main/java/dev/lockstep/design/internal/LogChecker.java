@@ -1,5 +1,7 @@
 package dev.lockstep.design.internal;
 
+import dev.lockstep.causality.Order;
+import dev.lockstep.corpus.LogFiles;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.logcheck.internal.ValidationResult;
@@ -68,24 +70,43 @@ public final class LogChecker {
    */
   public <T> T validate(
       Path log, Optional<Path> otherMapping, Function<ValidationResult, T> reader) {
+    return validate(() -> request(otherMapping).logs(List.of(log)), reader);
+  }
+
+  /** Works like {@link #validate}, for the logs of several nodes, or folders with such logs. */
+  public <T> T validateMerged(List<Path> logs, Order order, Function<ValidationResult, T> reader) {
+    return validate(
+        () ->
+            request(Optional.empty())
+                .logs(LogFiles.of(logs.stream().map(Path::toString).toList()).logs())
+                .merge(order),
+        reader);
+  }
+
+  private interface Request {
+    ValidationRequest.Builder create() throws TraceException;
+  }
+
+  private <T> T validate(Request request, Function<ValidationResult, T> reader) {
     try {
-      return reader.apply(Failures.unchecked(() -> validate(log, otherMapping)));
+      return reader.apply(Failures.unchecked(() -> run(request.create().build())));
     } finally {
       Reference.reachabilityFence(specs);
     }
   }
 
-  private ValidationResult validate(Path log, Optional<Path> otherMapping)
-      throws SpecException, TraceException, IOException, InterruptedException {
+  private ValidationRequest.Builder request(Optional<Path> otherMapping) throws TraceException {
     ValidationRequest.Builder request =
         ValidationRequest.of(specs.get())
-            .logs(List.of(log))
             .mapping(otherMapping.isPresent() ? Mapping.read(otherMapping.get()) : mapping.get())
-            .jobs(1)
-            .strict(definition.strict());
-    definition.timeLimit().ifPresent(request::maxTime);
-    definition.maxStates().ifPresent(request::maxStates);
-    ValidationResult result = LogValidation.run(request.build());
+            .jobs(1);
+    definition.configure(request);
+    return request;
+  }
+
+  private static ValidationResult run(ValidationRequest request)
+      throws SpecException, TraceException, IOException, InterruptedException {
+    ValidationResult result = LogValidation.run(request);
     if (result.error().isPresent()) {
       throw result.error().get();
     }

@@ -23,6 +23,7 @@ import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferenceRun;
+import dev.lockstep.prover.internal.request.ProofFiles;
 import dev.lockstep.prover.internal.request.ProofRequest;
 import dev.lockstep.prover.internal.request.ProofResult;
 import dev.lockstep.prover.internal.request.Prover;
@@ -39,13 +40,11 @@ import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.tlc.internal.term.Term;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -273,7 +272,7 @@ public final class ProveCommand implements Callable<Integer> {
     if (inferred.isPresent()) {
       Path file = folder.orElseThrow().resolve(module + ".tla");
       result =
-          output.save(file, () -> write(file, inferred.get().text()))
+          output.save(file, () -> ProofFiles.create(file, inferred.get().text()))
               ? result.savedAs(file)
               : result;
     }
@@ -296,19 +295,6 @@ public final class ProveCommand implements Callable<Integer> {
               .formatted(
                   result.disagreement().get().claim(),
                   solverCommand.isPresent() ? " or of the solver" : ""));
-    }
-  }
-
-  /** Creates a file, unless it already has this text. It fails instead of replacing a file. */
-  private static void write(Path file, String text) throws IOException {
-    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && Files.readString(file).equals(text)) {
-      return;
-    }
-    Path partial = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
-    try {
-      Files.move(Files.writeString(partial, text), file);
-    } finally {
-      Files.deleteIfExists(partial);
     }
   }
 

@@ -11,11 +11,10 @@ import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.evidence.Corruption;
 import dev.lockstep.evidence.CorruptionReport;
 import dev.lockstep.evidence.Coverage;
-import dev.lockstep.evidence.SameReason;
-import dev.lockstep.evidence.Shrinker;
 import dev.lockstep.evidence.Shrunk;
 import dev.lockstep.evidence.StateSpace;
 import dev.lockstep.logcheck.internal.LogResult;
+import dev.lockstep.logcheck.internal.LogShrinking;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.search.SearchOptions;
@@ -23,14 +22,10 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
-import dev.lockstep.trace.TraceWriter;
-import dev.lockstep.trace.WholeFile;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -197,62 +192,21 @@ final class AnalysisOptions {
   private Optional<Shrunk> shrink(
       List<LogResult> logs, ValidationRequest request, CommandOutput output, Path file)
       throws InputException, TraceException, SpecException, IOException, InterruptedException {
-    SearchOptions options = request.search();
-    Optional<LogResult> violated =
-        logs.stream()
-            .filter(done -> done.verdict().filter(Verdict.VIOLATED::equals).isPresent())
-            .findFirst();
-    if (violated.isEmpty()) {
-      return Optional.empty();
-    }
-    LogResult done = violated.get();
-    List<Optional<Shrunk>> found = new ArrayList<>();
     try (ProgressLine progress = output.progress()) {
-      LogValidation.read(
+      return LogShrinking.shrink(
           request,
-          done.name(),
-          (number, spec, header, events, gap) -> {
-            output.phases().begin("the run was shrunk");
-            Verdict verdict = done.runs().get(number - 1).lenientVerdict();
-            if (verdict == Verdict.VIOLATED && found.isEmpty()) {
-              Shrinker shrinker =
-                  new Shrinker(
-                      spec,
-                      options,
-                      sameReason(spec),
-                      new Shrinker.Budget(
-                          Shrinker.Budget.DEFAULT.tries(),
-                          Collections.min(
-                              List.of(Shrinker.Budget.DEFAULT.time(), options.maxTime()))),
-                      (tried, left) ->
-                          progress.show(
-                              "shrinking: %s tried, %s events left"
-                                  .formatted(TextFormats.number(tried), TextFormats.number(left))));
-              found.add(shrinker.shrink(done.name(), header, events));
+          logs,
+          shrinkValues,
+          (tried, left) -> {
+            if (tried == 0) {
+              output.phases().begin("the run was shrunk");
+            } else {
+              progress.show(
+                  "shrinking: %s tried, %s events left"
+                      .formatted(TextFormats.number(tried), TextFormats.number(left)));
             }
-          });
+          },
+          file);
     }
-    Optional<Shrunk> shrunk = found.isEmpty() ? Optional.empty() : found.getFirst();
-    if (shrunk.isPresent()) {
-      write(shrunk.get(), file);
-    }
-    return shrunk;
-  }
-
-  private SameReason sameReason(Spec spec) throws SpecException {
-    SameReason story = SameReason.story(spec);
-    return shrinkValues
-        ? (whole, shorter) -> SameReason.VALUES.same(whole, shorter) && story.same(whole, shorter)
-        : story;
-  }
-
-  private static void write(Shrunk shrunk, Path file) throws IOException {
-    WholeFile.write(
-        file,
-        output -> {
-          try (TraceWriter writer = new TraceWriter(output)) {
-            shrunk.writeTo(writer);
-          }
-        });
   }
 }

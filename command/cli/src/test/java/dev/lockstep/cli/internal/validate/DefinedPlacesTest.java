@@ -159,9 +159,11 @@ final class DefinedPlacesTest {
     String fill = "{'action':'Fill'}";
     String first = "{'action':'Order','args':[1],'state':{'First':%d}}";
 
-    assertThat(validate(fill, fill, fill, first.formatted(3), first.formatted(3)).text())
+    String put = "{'action':'Put','state':{'First':4}}";
+
+    assertThat(validate(fill, fill, fill, fill, first.formatted(3), put, first.formatted(4)).text())
         .contains(": holds");
-    assertThat(validate(fill, fill, fill, first.formatted(3), first.formatted(4)).text())
+    assertThat(validate(fill, fill, fill, fill, first.formatted(3), put, first.formatted(3)).text())
         .contains(": violated");
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.text.TextOutput;
+import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.prover.internal.solver.SolverException;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
@@ -16,7 +17,8 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.term.Term;
 import java.io.IOException;
-import java.time.Duration;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,40 +27,47 @@ import java.util.concurrent.TimeUnit;
 /** Offers the prover to the Java API. This class is thread-safe. */
 public final class ProofServiceProvider implements ProofService {
   @Override
-  public Result prove(
-      SpecSource spec, List<String> invariants, boolean strict, Optional<Duration> limit)
-      throws SpecException {
-    return run(spec.module(), ProofSource.of(spec).withInvariants(invariants), strict, limit);
+  public Result prove(SpecSource spec, List<String> invariants, Settings settings)
+      throws SpecException, IOException {
+    return run(spec.module(), ProofSource.of(spec).withInvariants(invariants), settings);
   }
 
   @Override
-  public Result prove(SpecFiles files, boolean strict, Optional<Duration> limit)
-      throws SpecException, IOException {
+  public Result prove(SpecFiles files, Settings settings) throws SpecException, IOException {
     String name = files.protocol().name();
     if (!Catalog.load().hasProof(files.protocol())) {
       throw new SpecException("", 0, 0, "the catalog has no proof of " + name, null);
     }
-    Result own = run(name, ProofSource.of(files), strict, limit);
+    Result own = run(name, ProofSource.of(files), settings);
     Optional<ProofSource> onWire = ProofSource.onWire(files);
     return onWire.isEmpty()
         ? own
-        : new Proofs(List.of(own, run(onWire.get().spec().module(), onWire.get(), strict, limit)));
+        : new Proofs(List.of(own, run(onWire.get().spec().module(), onWire.get(), settings)));
   }
 
-  private static Result run(
-      String name, ProofSource source, boolean strict, Optional<Duration> limit)
-      throws SpecException {
+  private static Result run(String name, ProofSource source, Settings settings)
+      throws SpecException, IOException {
+    ProofRequest.Builder request =
+        ProofRequest.builder(source).name(name).strict(settings.strict());
+    settings.effort().ifPresent(request::effort);
+    if (!settings.solver().isEmpty()) {
+      request.solver(settings.solver());
+    }
+    settings.inferenceFolder().ifPresent(request::inferFor);
+    settings.limit().ifPresent(request::inferenceBudget);
     CompletableFuture<Boolean> expired = new CompletableFuture<>();
-    limit.ifPresent(
-        time -> {
-          var unused =
-              expired.completeOnTimeout(
-                  true, TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS);
-        });
+    settings
+        .limit()
+        .ifPresent(
+            time -> {
+              var unused =
+                  expired.completeOnTimeout(
+                      true, TimeUnit.NANOSECONDS.convert(time), TimeUnit.NANOSECONDS);
+            });
     try {
       ProofResult result =
           Prover.prove(
-              ProofRequest.builder(source).name(name).strict(strict).build(),
+              request.build(),
               (activity, done, all) -> {},
               stop -> {
                 var unused = expired.thenRun(stop);
@@ -68,6 +77,13 @@ public final class ProofServiceProvider implements ProofService {
             "the solver and the model checker disagree. This is a bug of Lockstep; please report"
                 + " it.\n"
                 + result.text());
+      }
+      if (result.inferredModule().isPresent()) {
+        InferenceResult.Checked inferred = result.inferredModule().get();
+        Path file = settings.inferenceFolder().orElseThrow().resolve(inferred.module() + ".tla");
+        Files.createDirectories(settings.inferenceFolder().get());
+        ProofFiles.create(file, inferred.text());
+        return result.savedAs(file);
       }
       return result;
     } catch (TranslationException e) {
