@@ -307,22 +307,12 @@ class InterchangeableTest {
   }
 
   @Test
-  void declared_symmetry_is_trusted_in_spite_of_a_choice() throws Exception {
-    String definitions =
-        "CONSTANTS Other, a1, a2, a3\nPerms == Permutations(Node)\n"
-            + "Rotations == {p \\in Permutations(Node) : \\A n \\in Node : p[n] # n}";
-    String action = "x' = Other \\cup {CHOOSE n \\in Node : n \\notin x}";
-    String config = "CONSTANTS a1 = a1 a2 = a2 a3 = a3 Node = {a1, a2, a3} Other = {} SYMMETRY ";
-
-    Interchangeable found = of(definitions, action, config + "Perms");
-    assertThat(found.classes().toString()).isEqualTo("[[a1, a2, a3]]");
-    assertThat(found.obstacle()).hasValue("CHOOSE at M line 9");
-
-    assertThat(of(definitions, action, config.replace("{}", "{a2}") + "Perms").classes().toString())
-        .as("but not against a constant")
-        .isEqualTo("[[a1, a3]]");
-    assertThat(of(definitions, action, config + "Rotations").classes())
-        .as("a declared rotation is not a swap")
-        .isEmpty();
+  void declared_symmetry_is_not_trusted_in_spite_of_a_choice() throws Exception {
+    assertNone(
+        of(
+            "Perms == Permutations(Node)",
+            "x' = {CHOOSE n \\in Node : n \\notin x}",
+            MODEL_VALUES + " SYMMETRY Perms"),
+        "CHOOSE at M line 7");
   }
 }

@@ -41,6 +41,7 @@ final class Patches {
           "ComponentScan",
           "ConjunctOwner",
           "CopiedFunction",
+          "DeferredSymmetry",
           "Division",
           "EmptyFunction",
           "EmptyPowerSet",

@@ -1215,6 +1215,30 @@ class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("DeferredSymmetry")
+  void loading_a_spec_does_not_list_the_permutations_of_a_large_symmetry() throws Exception {
+    String model =
+        """
+        CONSTANTS Many, Few
+        VARIABLE x
+        Init == x \\in Few
+        Next == x' \\in Many
+        Wide == Permutations(Many)
+        Narrow == Permutations(Few)
+        """;
+    String config = STEPS + " CONSTANTS Few = {a, b} Many = {a, b, c, d, e, f, g, h, i, j, k, l}";
+
+    try (Spec spec = Spec.load(source(model, config + " SYMMETRY Wide"))) {
+      assertThat(spec.initialStates()).hasSize(2);
+    }
+    try (Spec spec = Spec.load(source(model, config + " SYMMETRY Narrow"))) {
+      List<SpecState> states = spec.initialStates();
+      assertThat(states.getFirst()).isNotEqualTo(states.getLast());
+      assertThat(states.getFirst().fingerprint()).isEqualTo(states.getLast().fingerprint());
+    }
+  }
+
+  @Test
   @Patch("RecordedSteps")
   @Tag("ci")
   void a_dump_shows_a_step_that_violates_a_constraint() throws Exception {

@@ -100,7 +100,7 @@ public final class DualStateFactory {
     spec.lock().checkOpen();
     Long known = stateFingerprints.get(hash);
     if (known == null) {
-      known = converter.toTlc(vector).fingerPrint();
+      known = spec.fingerprint(converter.toTlc(vector));
       stateFingerprints.put(hash, known);
     }
     return known;

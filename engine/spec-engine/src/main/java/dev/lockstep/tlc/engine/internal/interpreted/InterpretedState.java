@@ -86,7 +86,7 @@ public final class InterpretedState implements SpecState {
   @Override
   public long fingerprint() {
     spec.checkOpen();
-    return spec.comparesWholeStates() ? contentFingerprint() : state.fingerPrint();
+    return spec.comparesWholeStates() ? contentFingerprint() : spec.fingerprint(state);
   }
 
   @Override

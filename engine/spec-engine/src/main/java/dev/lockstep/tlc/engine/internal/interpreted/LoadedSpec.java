@@ -86,6 +86,10 @@ public final class LoadedSpec {
   private final Map<String, ModelValue> modelValues;
   private final StateFunctions stateFunctions = new StateFunctions(this);
   private boolean comparesWholeStates;
+
+  /** Whether TLC's fingerprints may still lack the symmetry, which loading can defer. */
+  private volatile boolean mayLackSymmetry;
+
   private final EvaluationLock lock;
   private final Optional<StateAlias> alias;
   private final List<OpDefNode> postconditions;
@@ -120,6 +124,7 @@ public final class LoadedSpec {
     this.constants = assigned.byName();
 
     this.comparesWholeStates = tool.getViewSpec() == null && !tool.hasSymmetry();
+    this.mayLackSymmetry = !isForSearch && tool.hasSymmetry();
     this.next = new NextRelation(tool, values, diagnostics);
     this.alias = StateAlias.of(this, source);
     this.postconditions = Postconditions.of(tool, source, isForSearch);
@@ -348,6 +353,19 @@ public final class LoadedSpec {
   public void extendSymmetry(List<List<ModelValue>> sets) {
     ModelReductions.extendSymmetry(tool, sets);
     comparesWholeStates = false;
+  }
+
+  /** Returns TLC's fingerprint of a state, after applying the view and the symmetry. */
+  public long fingerprint(TLCState state) {
+    if (mayLackSymmetry) {
+      synchronized (this) {
+        if (mayLackSymmetry) {
+          TlcInternals.set(TLCState.Empty.getClass(), "perms", null, tool.getSymmetryPerms());
+          mayLackSymmetry = false;
+        }
+      }
+    }
+    return state.fingerPrint();
   }
 
   boolean comparesWholeStates() {

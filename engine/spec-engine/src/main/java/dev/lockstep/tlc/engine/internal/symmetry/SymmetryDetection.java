@@ -2,7 +2,6 @@ package dev.lockstep.tlc.engine.internal.symmetry;
 
 import dev.lockstep.tlc.Interchangeable;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
-import dev.lockstep.tlc.engine.internal.interpreted.ModelReductions;
 import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -20,7 +19,6 @@ import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.ModelConfig;
-import tlc2.value.IMVPerm;
 import tlc2.value.impl.ModelValue;
 
 /**
@@ -30,9 +28,10 @@ import tlc2.value.impl.ModelValue;
  * <ul>
  *   <li>They are of the same kind.
  *   <li>Swapping them leaves every constant value on which the formulas depend unchanged.
- *   <li>Nothing in the text of the formulas distinguishes them, or the configuration's {@code
- *       SYMMETRY} declares that they can be swapped.
+ *   <li>Nothing in the text of the formulas distinguishes them.
  * </ul>
+ *
+ * <p>The configuration's {@code SYMMETRY} is no evidence, because nothing checks that it is true.
  */
 public final class SymmetryDetection {
 
@@ -40,7 +39,6 @@ public final class SymmetryDetection {
   private final Map<String, ModelValue> modelValues;
   private final Collection<TlaValue> constants;
   private final FormulaDependencies dependencies;
-  private final Set<List<TlaValue>> declaredSwaps = new HashSet<>();
 
   public SymmetryDetection(
       FastTool tool,
@@ -62,18 +60,6 @@ public final class SymmetryDetection {
     }
     addAll(tool.getModelConstraints());
     addAll(tool.getActionConstraints());
-    for (IMVPerm permutation : declaredPermutations()) {
-      addSwap(permutation, values);
-    }
-  }
-
-  private IMVPerm[] declaredPermutations() {
-    try {
-      return ModelReductions.permutations(tool);
-    } catch (RuntimeException | StackOverflowError e) {
-      // Treat an invalid SYMMETRY as absent. Checking the model reports the error.
-      return new IMVPerm[0];
-    }
   }
 
   /**
@@ -93,20 +79,6 @@ public final class SymmetryDetection {
   private void addAll(ExprNode[] formulas) {
     for (ExprNode formula : formulas) {
       dependencies.add(formula);
-    }
-  }
-
-  /** Records a declared permutation if it swaps exactly two model values. */
-  private void addSwap(IMVPerm permutation, TlcValues values) {
-    List<TlaValue> moved = new ArrayList<>();
-    for (ModelValue value : modelValues.values()) {
-      if (permutation.get(value) instanceof ModelValue image && !image.equals(value)) {
-        moved.add(values.fromTlc(value));
-      }
-    }
-    if (moved.size() == 2) {
-      declaredSwaps.add(List.copyOf(moved));
-      declaredSwaps.add(List.copyOf(moved.reversed()));
     }
   }
 
@@ -155,8 +127,7 @@ public final class SymmetryDetection {
     if (!kind(one).equals(kind(other))) {
       return false;
     }
-    if (!(undistinguished.contains(one) && undistinguished.contains(other))
-        && !declaredSwaps.contains(List.of(one, other))) {
+    if (!undistinguished.contains(one) || !undistinguished.contains(other)) {
       return false;
     }
     Map<TlaValue, TlaValue> swap = Map.of(one, other, other, one);
