@@ -144,7 +144,7 @@ final class LineFields implements LoggedFields {
         translator.countMissingField();
         translator.acceptAnyValue(
             "\"" + named + "\", the argument " + parameter + ", is missing", origin);
-      } else if (value.orElse(null) instanceof LoggedValue.Nothing) {
+      } else if (value.orElse(null) instanceof LoggedValue.Nothing && isNullArgumentUnknown()) {
         translator.acceptAnyValue(
             "\"" + named + "\", the argument " + parameter + ", is null", origin);
       }
@@ -158,6 +158,13 @@ final class LineFields implements LoggedFields {
       translator.unmapped(parameter, origin);
     }
     return value;
+  }
+
+  @Override
+  public boolean isNullArgumentUnknown() {
+    // A call that did not end has no result, which loggers write as null.
+    return translator.values().nil().isEmpty()
+        || (layout.partPaths().containsKey("end") && !hasPart("end"));
   }
 
   private Optional<LoggedValue> find(FieldPath path, FieldPath asked) throws TraceException {

@@ -70,7 +70,7 @@ final class CallBuilder {
     if (logged.isPresent()) {
       List<LoggedValue> listed = new ArrayList<>();
       for (LoggedValue value : logged.get()) {
-        listed.add(translator.values().argument(value, fields.origin()));
+        listed.add(translator.values().argument(value, fields));
       }
       return LoggedCall.of(action, listed);
     }
@@ -85,7 +85,7 @@ final class CallBuilder {
       }
       if (value.isPresent()) {
         any = true;
-        arguments.set(index, translator.values().argument(value.get(), fields.origin()));
+        arguments.set(index, translator.values().argument(value.get(), fields));
       }
     }
     if (!any && !parameters.isEmpty()) {
@@ -139,7 +139,7 @@ final class CallBuilder {
     for (int index = 0; index < given.size(); index++) {
       int at = given.get(index).map(word -> parameters.indexOf(word.text())).orElse(-1);
       if (at >= 0) {
-        arguments.set(at, translator.values().argument(logged.get(index), fields.origin()));
+        arguments.set(at, translator.values().argument(logged.get(index), fields));
       }
     }
     return arguments;

@@ -69,4 +69,9 @@ record ExtendedFields(
   public Optional<LoggedValue> argument(String parameter) throws TraceException {
     return event.argument(parameter);
   }
+
+  @Override
+  public boolean isNullArgumentUnknown() {
+    return event.isNullArgumentUnknown();
+  }
 }

@@ -41,6 +41,14 @@ public interface LoggedFields {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether a null argument is unknown even if the mapping has a {@code nil}. Trace format
+   * v1 defines it so, and has the field {@code none} for the other meaning.
+   */
+  default boolean isNullArgumentUnknown() {
+    return true;
+  }
+
   /** Returns the value that {@code reference} refers to. */
   default Optional<LoggedValue> find(ValueReference reference) throws TraceException {
     return switch (reference) {

@@ -73,14 +73,12 @@ final class TemplateEvaluator {
                     fields.origin().line()));
   }
 
-  /**
-   * Evaluates an argument of an action. A null field counts as not logged, regardless of the
-   * mapping's {@code nil}.
-   */
+  /** Evaluates an argument of an action. A null that has no value counts as not logged. */
   ValuePattern argument(ValueTemplate template) throws TraceException {
     boolean isNull =
         template instanceof ValueTemplate.FromReference of
             && !of.values().containsKey("null")
+            && fields.isNullArgumentUnknown()
             && translator.find(of.reference(), fields).orElse(null) instanceof LoggedValue.Nothing;
     if (isNull) {
       translator.acceptAnyValue(description + " is null", fields.origin());

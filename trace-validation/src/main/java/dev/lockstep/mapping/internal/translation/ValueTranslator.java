@@ -119,8 +119,10 @@ public record ValueTranslator(
     return segment instanceof Place.Key key ? new Place.Key(key(key.text())) : segment;
   }
 
-  /** Translates an argument of an action, where {@code null} means "not logged". */
-  LoggedValue argument(LoggedValue value, Origin origin) throws TraceException {
-    return value instanceof LoggedValue.Nothing ? value : value(value, origin);
+  /** Translates an argument of an action. The result is a null if the argument is unknown. */
+  LoggedValue argument(LoggedValue value, LoggedFields event) throws TraceException {
+    return value instanceof LoggedValue.Nothing && event.isNullArgumentUnknown()
+        ? value
+        : value(value, event.origin());
   }
 }
