@@ -27,10 +27,15 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The interval order of the calls of one run: a call may come next unless a remaining call ended
  * before it started (J. Wing and C. Gong, 1993). The logs are read only as far as that needs.
+ *
+ * <p>There is a <em>tie</em> if a call starts at the very time at which another one ends. The two
+ * may then overlap, unless they belong to a node that makes one call at a time, or {@link
+ * #restartWithoutTies} has been called.
  *
  * <p>A call without an end is offered as a step while calls with an end remain, and after that as
  * no step. All complete orders thus have the same length, and a search need not choose the moment
@@ -39,6 +44,9 @@ import java.util.function.BooleanSupplier;
  * <p>This class is not thread-safe.
  */
 public final class CallOrder implements AutoCloseable {
+
+  /** A call that starts at the time at which an earlier one ends. */
+  public record Tie(Origin earlier, Origin later) {}
 
   private final Queue<TraceSource> logs;
   private final Spec spec;
@@ -52,6 +60,14 @@ public final class CallOrder implements AutoCloseable {
               .thenComparing(StoredCall.BY_END));
 
   private final Map<TraceEvent, Integer> kinds = new HashMap<>();
+  private final Map<String, NodeCalls> nodes = new HashMap<>();
+
+  /** The empty cut of a log with times, whose calls are all read before the first is offered. */
+  private @Nullable CallCut beginning;
+
+  private boolean tiesOverlap = true;
+  private @Nullable Tie furthestTie;
+  private long furthestTieLevel = -1;
   private Moment watermark = Moment.MIN;
   private String timeNotation = "";
   private long count;
@@ -76,8 +92,29 @@ public final class CallOrder implements AutoCloseable {
    * the last read.
    */
   public CallCut start(Optional<TraceEvent> first) throws TraceException {
+    if (beginning != null) {
+      return beginning;
+    }
+    CallCut empty = new CallCut();
+    beginning = ReaderStates.of(logs.element()).hasTimes ? empty : null;
     accept(first);
-    return new CallCut();
+    return empty;
+  }
+
+  /**
+   * Lets {@link #start} begin again, and from now on orders the two calls of every tie. This method
+   * may be called only if there is a {@linkplain #furthestTie tie}.
+   */
+  public void restartWithoutTies() {
+    tiesOverlap = false;
+    furthestTieLevel = -1;
+  }
+
+  /**
+   * Returns the furthest tie that a search has met and that the order of a node does not settle.
+   */
+  public Optional<Tie> furthestTie() {
+    return Optional.ofNullable(furthestTie);
   }
 
   /**
@@ -100,6 +137,9 @@ public final class CallOrder implements AutoCloseable {
       firstGap = Math.min(firstGap, level);
       return List.of();
     }
+    if (beginning != null && ready.size() > 1 && ready.getLast().start.equals(deadline)) {
+      ready = withoutSuccessors(ready, deadline, level);
+    }
     for (StoredCall call : ready) {
       if (call.isEmpty || deadline.equals(Moment.MAX)) {
         return List.of(call);
@@ -110,6 +150,38 @@ public final class CallOrder implements AutoCloseable {
       // Equal calls without an end are interchangeable once they have started.
       Set<Integer> seen = new HashSet<>();
       ready.removeIf(call -> !call.hasEnd() && !seen.add(call.kind));
+    }
+    return ready;
+  }
+
+  /**
+   * Returns the calls that need not wait for one that ends at their start.
+   *
+   * @param started the remaining calls that start by {@code deadline}, in the order of their starts
+   */
+  private List<StoredCall> withoutSuccessors(
+      List<StoredCall> started, Moment deadline, long level) {
+    List<StoredCall> ready = new ArrayList<>();
+    Set<NodeCalls> busy = new HashSet<>();
+    StoredCall ending = null;
+    for (StoredCall call : started) {
+      if (ending == null || call.start.isBefore(deadline)) {
+        ready.add(call);
+      } else if (!call.hasEnd() || !busy.contains(call.node)) {
+        if (level > furthestTieLevel) {
+          furthestTieLevel = level;
+          furthestTie = new Tie(ending.origin, call.origin);
+        }
+        if (tiesOverlap) {
+          ready.add(call);
+        }
+      }
+      if (call.end.equals(deadline)) {
+        ending = ending == null ? call : ending;
+        if (call.node != null && call.node.isSequential()) {
+          busy.add(call.node);
+        }
+      }
     }
     return ready;
   }
@@ -158,6 +230,10 @@ public final class CallOrder implements AutoCloseable {
     timeNotation = state.timeNotation;
     CallSpan span = Objects.requireNonNull(state.span);
     StoredCall call = new StoredCall(count++, span, event);
+    if (beginning != null && event.node().isPresent()) {
+      call.node = nodes.computeIfAbsent(event.node().get(), name -> new NodeCalls());
+      call.node.add(call);
+    }
     uncheckedCount += call.isEmpty || !span.isCertain() ? 1 : 0;
     if (!span.isCertain()) {
       firstUncertain = uncertainCount++ == 0 ? event.origin() : firstUncertain;

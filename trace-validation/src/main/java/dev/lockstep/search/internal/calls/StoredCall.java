@@ -34,6 +34,9 @@ public final class StoredCall {
    */
   int kind;
 
+  /** The calls of the node that made this call, or null if the log names no node. */
+  @Nullable NodeCalls node;
+
   @Nullable TraceEvent event;
 
   /**
