@@ -2,6 +2,7 @@ package dev.lockstep.causality;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +35,8 @@ record CallHistory(List<CallHistory.Call> calls) {
 
   static final String MAPPING =
       """
-      {"lockstep-mapping":1,"layout":{"name":"action","args":"args","start":"from","end":"to"}}
+      {"lockstep-mapping":1,"layout":
+        {"name":"action","node":"thread","args":"args","start":"from","end":"to"}}
       """;
 
   enum Ending {
@@ -149,8 +151,9 @@ record CallHistory(List<CallHistory.Call> calls) {
     return new ArrayList<>(lines.values());
   }
 
-  /** Returns shuffled lines for {@link #MAPPING}. */
+  /** Shuffles the calls, and returns their lines for {@link #MAPPING}. */
   List<String> timedLines(Random random) {
+    Collections.shuffle(calls, random);
     List<String> lines = new ArrayList<>();
     long origin = 1_800_000_000_000_000_000L;
     for (Call call : calls) {
@@ -162,21 +165,26 @@ record CallHistory(List<CallHistory.Call> calls) {
               + (call.hasEnd() ? ",\"to\":" + (origin + call.end) : "")
               + "}");
     }
-    Collections.shuffle(lines, random);
     return lines;
   }
 
   /** Returns whether some order explains all results and keeps the invariant, for two keys. */
-  boolean isLinearizable() {
-    return isLinearizable(calls, List.of(0, 0), new HashSet<>());
+  boolean isLinearizable(boolean tiesOverlap) {
+    List<Call> sorted = new ArrayList<>(calls);
+    sorted.sort(
+        Comparator.<Call>comparingInt(call -> call.start)
+            .thenComparingInt(call -> call.hasEnd() ? call.end : Integer.MAX_VALUE));
+    return isLinearizable(sorted, List.of(0, 0), new HashSet<>(), tiesOverlap);
   }
 
-  private static boolean isLinearizable(List<Call> left, List<Integer> map, Set<Object> tried) {
+  private static boolean isLinearizable(
+      List<Call> left, List<Integer> map, Set<Object> tried, boolean tiesOverlap) {
     if (map.equals(List.of(2, 2)) || !tried.add(List.of(left, map))) {
       return false;
     }
     for (Call call : left) {
-      if (left.stream().anyMatch(other -> other.hasEnd() && other.end < call.start)) {
+      if (left.subList(0, left.indexOf(call)).stream()
+          .anyMatch(other -> other.hasEnd() && other.end < call.start + (tiesOverlap ? 0 : 1))) {
         continue;
       }
       List<Call> rest = new ArrayList<>(left);
@@ -189,8 +197,8 @@ record CallHistory(List<CallHistory.Call> calls) {
           call.isCertain()
               ? call.action.equals("Put") || map.get(call.key - 1) == call.result
               : call.ending != Ending.REFUSED;
-      if ((fits && isLinearizable(rest, after, tried))
-          || (!call.isCertain() && isLinearizable(rest, map, tried))) {
+      if ((fits && isLinearizable(rest, after, tried, tiesOverlap))
+          || (!call.isCertain() && isLinearizable(rest, map, tried, tiesOverlap))) {
         return true;
       }
     }

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares the verdicts on overlapping calls with those of a brute-force search. */
 class CallValidationTest {
@@ -71,10 +73,11 @@ class CallValidationTest {
       }
       List<String> lines = hasTimes ? history.timedLines(random) : history.lines();
       SearchOptions options = seed % 3 == 0 ? CHECKING.withoutLookAhead() : CHECKING;
-      boolean holds = history.isLinearizable();
+      boolean holds = history.isLinearizable(/* tiesOverlap= */ true);
       holding += holds ? 1 : 0;
       Verdict accepted =
           history.calls().stream().anyMatch(CallHistory.Call::isCertain)
+                  && history.isLinearizable(/* tiesOverlap= */ false)
               ? Verdict.HOLDS
               : Verdict.INCONCLUSIVE;
 
@@ -89,6 +92,31 @@ class CallValidationTest {
       }
     }
     assertThat(holding).isBetween((to - from) / 4, (to - from) * 3 / 4);
+  }
+
+  /** Each case is a write of 5 and a read of 0, each with its thread, its start and its end. */
+  @ParameterizedTest
+  @CsvSource({
+    "a, 1, 2, a, 2, 3, VIOLATED",
+    "a, 2, 2, a, 2, 2, VIOLATED",
+    "a, 1, 2, b, 2, 3, INCONCLUSIVE",
+    "a, 2, 2, b, 2, 2, INCONCLUSIVE",
+    "a, 2, 3, b, 1, 2, HOLDS",
+    "a, 2, 3, a, 1, 2, HOLDS",
+    "a, 1, 3, a, 2, 4, HOLDS",
+    "a, 1, 2, b, 3, 4, VIOLATED"
+  })
+  void equal_times_order_the_calls_of_a_thread_and_leave_those_of_two_open(
+      String writer, int from, int to, String reader, int start, int end, Verdict verdict)
+      throws Exception {
+    String line =
+        "{'action':'%s','args':[1,%d],'thread':'%s','from':%d,'to':%d}".replace('\'', '"');
+    List<String> lines =
+        List.of(
+            line.formatted("Put", 5, writer, from, to),
+            line.formatted("Get", 0, reader, start, end));
+
+    assertThat(validate(lines, true, SearchOptions.DEFAULT).verdict()).isEqualTo(verdict);
   }
 
   @Test

@@ -34,7 +34,7 @@ class TemplateParserTest {
           {'record': {'x': 'n'}}                      ; Write({"x":2})
           {'with': {'x/1': 'list.0', 'y': 'absent'}}  ; Write([x/1 |-> 1, …])
           {'field': 'n', 'values': {'2': 'b'}}        ; Write("b")
-          'nothing'                                   ; Write(?)
+          'nothing'                                   ; Write([])
           """)
   void a_pattern_is_filled_with_the_fields_of_a_line(String pattern, String call) throws Exception {
     String mapping =

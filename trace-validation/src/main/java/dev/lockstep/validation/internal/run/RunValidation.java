@@ -4,6 +4,7 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.observation.Observations;
+import dev.lockstep.search.Line;
 import dev.lockstep.search.Node;
 import dev.lockstep.search.Outcome;
 import dev.lockstep.search.Schedule;
@@ -17,6 +18,7 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.output.Verdicts;
+import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -173,6 +175,9 @@ final class RunValidation {
               ? failed(outcome, stops.broken(outcome, engine.requirements, names()))
               : validation(outcome, stops);
     }
+    if (found.verdict() == Verdict.HOLDS && calls.furthestTie().isPresent()) {
+      found = found.withDoubt(doubtAboutTies(starts));
+    }
     checkMapping(found.verdict());
     if (found.verdict() == Verdict.VIOLATED && options.lookAhead()) {
       sources.forEach(CheckedSource::findRemainingDoubts);
@@ -190,6 +195,28 @@ final class RunValidation {
             why ->
                 ValidationReason.UNDEFINED_VALUE.with(
                     why + ". Give the definition a value in every state, for example with IF")));
+  }
+
+  /** Returns a reason for an inconclusive verdict if the run holds only because ties overlap. */
+  private Optional<Diagnostic> doubtAboutTies(List<SpecState> starts)
+      throws TraceException, SpecException {
+    calls.restartWithoutTies();
+    Search.Decision ordered = engine.search.decide(new Line(sources.getFirst()), starts, name -> 0);
+    if (holds(ordered.outcome()) && ordered.doubt().isEmpty()) {
+      return Optional.empty();
+    }
+    return calls
+        .furthestTie()
+        .map(
+            tie ->
+                ValidationReason.AMBIGUOUS_LOG.with(
+                    ("the run fits only if calls with equal times overlap, such as those in %s and"
+                            + " %s; use a finer clock, or log a line before and after each call")
+                        .formatted(lineOf(tie.earlier()), lineOf(tie.later()))));
+  }
+
+  private String lineOf(Origin origin) {
+    return "line " + origin.line() + (sources.size() > 1 ? " of " + origin.file() : "");
   }
 
   private static Outcome unsearched() {
