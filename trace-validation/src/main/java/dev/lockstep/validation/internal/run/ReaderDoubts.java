@@ -53,6 +53,7 @@ final class ReaderDoubts {
   static Optional<Diagnostic> unendedLine(
       TraceException error, List<? extends TraceSource> sources) {
     return unendedLines(sources)
+        .filter(doubt -> doubt.origin().file().equals(error.file()))
         .filter(doubt -> doubt.origin().line() == error.line())
         .findFirst()
         .map(doubt -> ValidationReason.UNENDED_LINE.with(doubt.sentence(sources.size() > 1)));

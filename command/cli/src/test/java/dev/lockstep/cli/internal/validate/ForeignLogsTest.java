@@ -6,6 +6,7 @@ import dev.lockstep.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +18,7 @@ class ForeignLogsTest {
 
   @TempDir Path directory;
 
-  private CommandRun validate(String layout, String log) throws IOException {
+  private CommandRun validate(String layout, String log, String... more) throws IOException {
     Path spec =
         Files.writeString(
             directory.resolve("Seat.tla"),
@@ -40,8 +41,15 @@ class ForeignLogsTest {
             """
                 .formatted(layout));
     Path file = Files.writeString(directory.resolve("seat.log"), log);
-    return CommandRun.of(
-        "validate", "--spec", spec.toString(), "--mapping", mapping.toString(), file.toString());
+    Stream<String> usual =
+        Stream.of(
+            "validate",
+            "--spec",
+            spec.toString(),
+            "--mapping",
+            mapping.toString(),
+            file.toString());
+    return CommandRun.of(Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
   }
 
   @Test
@@ -59,6 +67,15 @@ class ForeignLogsTest {
         .assertBadInput()
         .contains("Only the representation differs", "\"types\": {\"FIELD\": \"integer\"}");
     assertThat(validate("\"types\":{\"n\":\"integer\"},", log).exitCode()).isZero();
+  }
+
+  @Test
+  void an_unended_line_in_one_log_does_not_excuse_bad_input_in_another() throws Exception {
+    Path other = Files.writeString(directory.resolve("other.log"), "at=2 op=Leave n=1");
+
+    validate("\"clock\":\"at\",", "at=1 op=Book by=ann n=many\n", other.toString(), "--merge")
+        .assertBadInput()
+        .contains("seat.log:1", "this may be a fault");
   }
 
   @Test
