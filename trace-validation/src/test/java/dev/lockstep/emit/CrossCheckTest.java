@@ -99,7 +99,7 @@ class CrossCheckTest {
         runs.add(run);
       } catch (TraceException e) {
         // A random mistake may change only the representation, which has no verdict to compare.
-        assertThat(e).hasMessageContaining("Only the representation differs");
+        assertThat(e).hasMessageContaining("so there is no verdict");
       } catch (CannotEmitException e) {
         assertThat(e).hasMessageMatching(".*(an earlier one writes|in another order).*");
       }

@@ -52,7 +52,7 @@ class CorruptionTest {
     try {
       return Logs.validate(spec, run).verdict() == Verdict.HOLDS;
     } catch (TraceException e) {
-      assertThat(e).hasMessageContaining("Only the representation differs");
+      assertThat(e).hasMessageContaining("so there is no verdict");
       return false;
     }
   }

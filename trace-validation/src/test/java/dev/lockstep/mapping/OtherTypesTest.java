@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 class OtherTypesTest {
 
-  private static final String BAD_INPUT = "Only the representation differs";
+  private static final String BAD_INPUT = "so there is no verdict";
 
   @AutoClose
   private static final RunSpecs VOTE =
@@ -140,9 +140,10 @@ class OtherTypesTest {
       textBlock =
           """
           'reply':'denied'                 | VIOLATED after 0
-          'reply':'FIRST'                  | Only the representation differs
-          'hits':[[10,1]]                  | Only the representation differs
-          'hits':[{'key':10,'value':1}]    | Only the representation differs
+          'reply':'FIRST'                  | VIOLATED after 0
+          'reply':true                     | this may be a fault
+          'hits':[[10,1]]                  | so there is no verdict
+          'hits':[{'key':10,'value':1}]    | so there is no verdict
           'hits':{'10':2}                  | VIOLATED after 0
           """)
   void a_name_that_the_spec_uses_only_late_is_compared_and_a_list_of_entries_is_not(
@@ -207,7 +208,7 @@ class OtherTypesTest {
           """
           {'1':'a','2':'b'} ; ['a','b']     ; HOLDS after 1
           {'[p |-> 1]':1}   ; {'[p|->1]':1} ; HOLDS after 1
-          [1,2]             ; [2,1]         ; Only the representation differs
+          [1,2]             ; [2,1]         ; so there is no verdict
           [1,2]             ; [1,3]         ; VIOLATED after 0
           """)
   void an_element_that_no_state_has_can_be_removed_in_another_spelling(

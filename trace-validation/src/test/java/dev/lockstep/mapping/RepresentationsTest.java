@@ -46,7 +46,7 @@ class RepresentationsTest {
   private static final String LAYOUT = "'name':'op','args':{'amount':'k'},'state':'now'";
   private static final String HOLDS = "HOLDS after 1";
   private static final String VIOLATED = "VIOLATED after 0";
-  private static final String BAD_INPUT = "Only the representation differs";
+  private static final String BAD_INPUT = "so there is no verdict";
 
   @AutoClose private static final RunSpecs PLAIN = TestSpec.runSpecs(SHOP, CONFIG);
 

@@ -64,7 +64,7 @@ class WideArgumentsTest {
           Int \\ {0}                       ; -3                      ; 0
           {n \\in Nat : n % 2 = 0}         ; 8                       ; 7
           Nat \\cup STRING                 ; 4                       ; [1, 2]
-          STRING                           ; "word"                  ; [1, 2]
+          STRING \\ {"taken"}              ; "word"                  ; "taken"
           SUBSET (1 .. 60)                 ; [60, 2, 2]              ; [2, 61]
           SUBSET Nat                       ; []                      ; [-3]
           Seq(Key)                         ; ["k2", "k1", "k2"]      ; ["k3"]
@@ -92,6 +92,7 @@ class WideArgumentsTest {
       textBlock =
           """
           Nat                          ; 12                     ; "twelve"
+          STRING                       ; "word"                 ; [1, 2]
           SUBSET Nat                   ; []                     ; 3
           [n : Nat, to : SUBSET Key]   ; {"n": 1, "to": ["k1"]} ; {"n": 1, "to": [1]}
           [a : Nat] \\cup [b : Offset] ; {"b": 1}               ; {"c": 1}
@@ -100,7 +101,7 @@ class WideArgumentsTest {
       throws Exception {
     try (Spec spec = load("\\E a, b, c \\in " + set + " : Put(a, b, c)")) {
       assertThatThrownBy(() -> validate(spec, "Put", inside, other, inside))
-          .hasMessageContaining("Only the representation differs");
+          .hasMessageContaining("so there is no verdict");
     }
   }
 

@@ -1,20 +1,21 @@
 package dev.lockstep.observation.internal;
 
+import dev.lockstep.observation.internal.shape.Shape.Trait;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Recognises a logged value of a type that the spec does not have at its place, such as an ordinal
  * for a name, an object for a tuple, or a list of pairs for a function. Such a value cannot be
- * compared with the spec's, so it is no evidence of a fault, whatever it contains. A notation that
+ * compared with the spec's, so there is no verdict on it, whatever it contains. A notation that
  * {@link LooseComparison} reads, such as a number in quotes, counts as the spec's own type.
  */
 final class OtherTypes {
@@ -35,35 +36,61 @@ final class OtherTypes {
     if (ValueParts.isNone(value)) {
       // A missing value can replace one of any type, and a program may have a sentinel for it.
       return isSentinel(logged)
-          ? history.sampled().get().noneMatch(logged::matches)
-          : typed(history).findAny().isPresent() && hasNoSampledType(logged, history);
+          ? !history.mayBe(logged::matches)
+          : !mayHaveType(logged, history) && history.mayBe(OtherTypes::showsType);
     }
     // A spec that spells out a name does not also encode it as a number, even if the name is rare.
     return !haveOneType(logged, value)
         && !(logged instanceof LoggedValue.Text name
             && !ValueParts.isCompound(value)
             && sample.strings().contains(name.value()))
-        && hasNoSampledType(logged, history);
+        && !mayHaveType(logged, history);
   }
 
-  private static boolean hasNoSampledType(LoggedValue logged, PartHistory history) {
-    return typed(history).noneMatch(one -> haveOneType(logged, one));
+  private static boolean mayHaveType(LoggedValue logged, PartHistory history) {
+    return history.mayBe(one -> showsType(one) && haveOneType(logged, one));
   }
 
-  /** Returns the sampled values that show a type. */
-  private static Stream<TlaValue> typed(PartHistory history) {
-    return history.sampled().get().filter(one -> !ValueParts.isNone(one) && !isEmpty(one));
+  private static boolean showsType(TlaValue value) {
+    return !ValueParts.isNone(value) && !isEmpty(value);
   }
 
   /** Returns whether a function lacks a key because it has other fields or keys of another type. */
   static boolean isForeignKey(String key, TlaValue function, PartHistory history) {
+    List<LoggedValue> logged = List.of(asValue(key));
+    Set<TlaValue> keys = ValueParts.entries(function).keySet();
     boolean cannotHaveKey =
         function instanceof TlaValue.RecordOf
             ? history.keepsDomainOf(function)
-            : !anyPair(
-                List.of(asValue(key)), ValueParts.entries(function).keySet(), OtherTypes::fitsKey);
-    return cannotHaveKey
-        && history.sampled().get().allMatch(one -> ValueParts.entry(one, key).isEmpty());
+                && (history.isRecord(function) || !anyPair(logged, keys, OtherTypes::atomHasType))
+            : !anyPair(logged, keys, OtherTypes::fitsKey);
+    return cannotHaveKey && !history.mayHaveKey(key);
+  }
+
+  /** Returns whether a key shows that the log counts the positions of a sequence from 0. */
+  static boolean countsFromZero(String key, TlaValue function, PartHistory history) {
+    return key.equals("0")
+        && function instanceof TlaValue.SequenceOf
+        && (history.shape().get().has(Trait.SEQUENCE) || history.keepsDomainOf(function))
+        && !history.mayHaveKey(key);
+  }
+
+  /** Returns whether every atom in {@code logged} is of a kind that its place can have. */
+  static boolean hasKindsOf(LoggedValue logged, PartHistory history) {
+    return switch (logged) {
+      case LoggedValue.Nothing ignored -> false;
+      case LoggedValue.Whole ignored -> history.mayBe(TlaValue.Int.class::isInstance);
+      case LoggedValue.Truth ignored -> history.mayBe(TlaValue.Bool.class::isInstance);
+      case LoggedValue.Text ignored ->
+          history.mayBe(one -> one instanceof TlaValue.Str || one instanceof TlaValue.ModelValue);
+      case LoggedValue.Items(List<LoggedValue> items) ->
+          history.mayBe(one -> one instanceof TlaValue.SetOf || one instanceof TlaValue.SequenceOf)
+              && items.stream().allMatch(item -> hasKindsOf(item, history.elements()));
+      case LoggedValue.Fields fields ->
+          history.mayBe(ValueParts::isFunction)
+              && fields.values().entrySet().stream()
+                  .allMatch(field -> hasKindsOf(field.getValue(), history.at(field.getKey())));
+    };
   }
 
   private static boolean isSentinel(LoggedValue logged) {

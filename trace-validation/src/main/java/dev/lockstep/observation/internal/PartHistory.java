@@ -1,5 +1,9 @@
 package dev.lockstep.observation.internal;
 
+import dev.lockstep.observation.internal.shape.Shape;
+import dev.lockstep.observation.internal.shape.Shape.Part;
+import dev.lockstep.observation.internal.shape.Shape.Trait;
+import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Projection;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -10,13 +14,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The values that one part of the state has initially, and in a sample of the spec's steps.
+ * The values that one part of the state has initially, in a sample of the spec's steps, and
+ * according to the spec's text.
  *
  * @param neighbours the initial values of all entries of the function that has this entry
  * @param steps the values before and after each sampled step
+ * @param shape the values that the text assigns. It is slow to compute, so it is asked last
  * @param isBorrowed whether the initial values are those of other parts with the same shape
  */
 record PartHistory(
@@ -24,6 +31,7 @@ record PartHistory(
     Supplier<Stream<TlaValue>> neighbours,
     Supplier<Stream<TlaValue>> sampled,
     Supplier<Stream<List<TlaValue>>> steps,
+    Supplier<Shape> shape,
     Role role,
     boolean isBorrowed) {
 
@@ -35,51 +43,86 @@ record PartHistory(
     RANGE
   }
 
-  static final PartHistory UNKNOWN_ELEMENT = element(Stream::empty);
+  static final PartHistory UNKNOWN_ELEMENT = element(Stream::empty, () -> Shape.UNKNOWN);
 
   static PartHistory variable(
       List<TlaValue> initial,
       Supplier<Stream<TlaValue>> sampled,
-      Supplier<Stream<List<TlaValue>>> steps) {
+      Supplier<Stream<List<TlaValue>>> steps,
+      Supplier<Shape> shape) {
     return new PartHistory(
-        initial, Stream::empty, sampled, steps, Role.ENTRY, /* isBorrowed= */ false);
+        initial, Stream::empty, sampled, steps, shape, Role.ENTRY, /* isBorrowed= */ false);
   }
 
-  static PartHistory element(Supplier<Stream<TlaValue>> sampled) {
+  static PartHistory element(Supplier<Stream<TlaValue>> sampled, Supplier<Shape> shape) {
     return new PartHistory(
-        List.of(), Stream::empty, sampled, Stream::empty, Role.ELEMENT, /* isBorrowed= */ false);
+        List.of(),
+        Stream::empty,
+        sampled,
+        Stream::empty,
+        shape,
+        Role.ELEMENT,
+        /* isBorrowed= */ false);
   }
 
   PartHistory at(TlaValue key) {
-    return map(value -> Stream.ofNullable(ValueParts.image(value, key)), Role.ENTRY);
+    return map(
+        value -> Stream.ofNullable(ValueParts.image(value, key)),
+        whole -> whole.at(LoggedValue.keyText(key)),
+        Role.ENTRY);
   }
 
   /** Returns the history of an entry, or of all entries if the sample lacks its key. */
   PartHistory atOrLike(TlaValue key) {
     PartHistory entry = at(key);
     return entry.initial.isEmpty() && entry.sampled.get().findAny().isEmpty()
-        ? map(value -> ValueParts.entries(value).values().stream(), Role.ENTRY)
+        ? map(
+            value -> ValueParts.entries(value).values().stream(),
+            whole -> whole.part(Part.ENTRY),
+            Role.ENTRY)
         : entry;
   }
 
   PartHistory range() {
-    return map(value -> Projection.RANGE.of(value).stream(), Role.RANGE);
+    return map(value -> Projection.RANGE.of(value).stream(), Shape::range, Role.RANGE);
   }
 
   PartHistory elements() {
     Function<TlaValue, Stream<TlaValue>> elements = one -> ValueParts.elements(one).stream();
     return role == Role.RANGE
-        ? map(elements, Role.ENTRY)
-        : element(() -> sampled.get().flatMap(elements));
+        ? map(elements, Shape::elements, Role.ENTRY)
+        : element(() -> sampled.get().flatMap(elements), () -> shape.get().elements());
   }
 
   /** Returns the history of a set's elements, or of a function's keys. */
   PartHistory members() {
-    return element(() -> sampled.get().flatMap(one -> ValueParts.members(one).stream()));
+    return element(
+        () -> sampled.get().flatMap(one -> ValueParts.members(one).stream()),
+        () -> shape.get().members());
   }
 
   PartHistory at(String key) {
-    return map(value -> ValueParts.entry(value, key).map(Map.Entry::getValue).stream(), Role.ENTRY);
+    return map(
+        value -> ValueParts.entry(value, key).map(Map.Entry::getValue).stream(),
+        whole -> whole.at(key),
+        Role.ENTRY);
+  }
+
+  /** Returns whether the sample or the text shows a value that passes a test. */
+  boolean mayBe(Predicate<TlaValue> test) {
+    return sampled.get().anyMatch(test) || shape.get().examples().stream().anyMatch(test);
+  }
+
+  /** Returns whether the sample or the text shows a value with this key. */
+  boolean mayHaveKey(String key) {
+    return sampled.get().anyMatch(one -> ValueParts.entry(one, key).isPresent())
+        || shape.get().mayHaveKey(key);
+  }
+
+  /** Returns whether the keys of a function are the names of fields, as opposed to data. */
+  boolean isRecord(TlaValue function) {
+    return function instanceof TlaValue.RecordOf
+        && (shape.get().has(Trait.RECORD) || !shape.get().has(Trait.MAP));
   }
 
   /** Returns whether a sampled value has exactly these keys. */
@@ -91,10 +134,11 @@ record PartHistory(
   }
 
   PartHistory borrowing(List<TlaValue> values) {
-    return new PartHistory(values, neighbours, sampled, steps, role, /* isBorrowed= */ true);
+    return new PartHistory(values, neighbours, sampled, steps, shape, role, /* isBorrowed= */ true);
   }
 
-  private PartHistory map(Function<TlaValue, Stream<TlaValue>> parts, Role newRole) {
+  private PartHistory map(
+      Function<TlaValue, Stream<TlaValue>> parts, UnaryOperator<Shape> partShape, Role newRole) {
     return new PartHistory(
         initial.stream().flatMap(parts).distinct().toList(),
         () -> initial.stream().flatMap(whole -> ValueParts.entries(whole).values().stream()),
@@ -104,6 +148,7 @@ record PartHistory(
                 .get()
                 .filter(step -> step.stream().allMatch(one -> parts.apply(one).count() == 1))
                 .map(step -> step.stream().flatMap(parts).toList()),
+        () -> partShape.apply(shape.get()),
         newRole,
         isBorrowed);
   }
@@ -142,9 +187,10 @@ record PartHistory(
   boolean keepsDomainOf(TlaValue function) {
     Set<TlaValue> domain = ValueParts.entries(function).keySet();
     return mayHaveSeveralTypes(function)
-        || Stream.concat(initial.stream(), Stream.of(sampled).flatMap(Supplier::get))
-            .filter(ValueParts::isFunction)
-            .allMatch(one -> ValueParts.entries(one).keySet().equals(domain));
+        || (Stream.concat(initial.stream(), Stream.of(sampled).flatMap(Supplier::get))
+                .filter(ValueParts::isFunction)
+                .allMatch(one -> ValueParts.entries(one).keySet().equals(domain))
+            && !shape.get().has(Trait.LOSES_KEYS));
   }
 
   /** Returns a function that this part is initially, or else optionally one from the sample. */
@@ -157,6 +203,33 @@ record PartHistory(
                 mayBeSampled
                     ? sampled.get().filter(ValueParts::isFunction).findFirst()
                     : Optional.empty());
+  }
+
+  /**
+   * Returns the value of a record's field that means that the record is absent, if the field is
+   * such a flag. A table needs no column for it, because it has no row for an absent record. The
+   * flag has one other value, and no step changes the record while the flag stays unset.
+   */
+  Optional<TlaValue> unsetFlag(TlaValue field) {
+    PartHistory flag = at(field);
+    if (flag.initial.size() != 1
+        || neighbours.get().findAny().isEmpty()
+        || !isRecord(initial.getFirst())) {
+      return Optional.empty();
+    }
+    TlaValue unset = flag.initial.getFirst();
+    Predicate<TlaValue> isUnset = row -> unset.equals(ValueParts.image(row, field));
+    boolean isFlag =
+        !(unset instanceof TlaValue.Int || ValueParts.isCompound(unset) || ValueParts.isNone(unset))
+            && steps
+                .get()
+                .filter(step -> step.stream().allMatch(isUnset))
+                .allMatch(step -> step.getFirst().equals(step.getLast()))
+            && Stream.concat(flag.sampled.get(), flag.shape.get().examples().stream())
+                    .distinct()
+                    .count()
+                == 2;
+    return isFlag ? Optional.of(unset) : Optional.empty();
   }
 
   /** Returns whether this function gains or loses keys, and has only positive counts. */
@@ -174,7 +247,8 @@ record PartHistory(
         && ValueParts.entries(function).containsValue(TlaValue.of(0))
         && onlyIn(List::getLast, List::getFirst).allMatch(PartHistory::isPositive)
         && (onlyIn(List::getLast, List::getFirst).findAny().isPresent()
-            || onlyIn(List::getFirst, List::getLast).findAny().isEmpty());
+            || (onlyIn(List::getFirst, List::getLast).findAny().isEmpty()
+                && !shape.get().has(Trait.LOSES_KEYS)));
   }
 
   /** Returns the values of the keys that only one side of a sampled step has. */

@@ -1,6 +1,7 @@
 package dev.lockstep.observation.internal;
 
 import dev.lockstep.observation.EventFilter;
+import dev.lockstep.observation.internal.shape.SpecShapes;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
@@ -10,6 +11,7 @@ import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.explanation.SamplingFilter;
 import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayDeque;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sample of a spec's steps. TLA+ declares no types, so the sample is the evidence of the types,
- * keys and defaults that a variable has. It is taken on first use. This class is not thread-safe.
+ * A sample of a spec's steps. TLA+ declares no types, so the sample and the {@linkplain SpecShapes
+ * spec's text} are the evidence of the types, keys and defaults that a variable has. It is taken on
+ * first use. This class is not thread-safe.
  */
 public final class SpecSample {
 
@@ -65,6 +69,7 @@ public final class SpecSample {
   private final List<List<SpecState>> steps = new ArrayList<>();
   private final Set<ActionCall> calls = new LinkedHashSet<>();
   private final Deque<SpecState> recent = new ArrayDeque<>();
+  private final Set<String> loggedWords = new HashSet<>();
   private final Supplier<Set<String>> findStrings;
   private @Nullable Set<String> strings;
   private boolean isComplete;
@@ -98,6 +103,16 @@ public final class SpecSample {
       recent.removeFirst();
     }
     recent.addLast(state);
+  }
+
+  /** Adds strings and keys that the system has shown. */
+  public void addLogged(Set<String> words) {
+    loggedWords.addAll(words);
+  }
+
+  /** Returns whether the system has shown a field of this name. */
+  boolean isLogged(TlaValue field) {
+    return loggedWords.contains(LoggedValue.keyText(field));
   }
 
   /** Returns the functions in a value for a variable that lack keys which the sample always has. */
@@ -162,7 +177,8 @@ public final class SpecSample {
         () -> {
           take(near);
           return steps.stream().map(step -> step.stream().map(one -> one.get(variable)).toList());
-        });
+        },
+        () -> SpecShapes.of(spec).variable(variable));
   }
 
   /** Returns the history of an action's argument, which is counted from 0. */
@@ -173,7 +189,8 @@ public final class SpecSample {
           return calls.stream()
               .filter(call -> call.name().equals(action) && argument < call.arguments().size())
               .map(call -> call.arguments().get(argument));
-        });
+        },
+        () -> SpecShapes.of(spec).argument(action, argument));
   }
 
   /** Returns the functions in the first initial state that have the domain of {@code function}. */

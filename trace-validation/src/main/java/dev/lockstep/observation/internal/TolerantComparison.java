@@ -34,9 +34,16 @@ import java.util.stream.Stream;
  * of the other entries. A function without an initial value, as in a message, has the defaults of
  * the initial functions with the same domain. If an entry has no initial value and is never blank,
  * any value may be its default. A function has no defaults if it gains or loses single keys within
- * a sample of the spec's steps, unless it is a bag. This class is not thread-safe.
+ * a sample of the spec's steps, unless it is a bag, or if the spec's text removes keys from it. A
+ * record's {@linkplain PartHistory#unsetFlag flag of presence} may be omitted if the system never
+ * shows it. This class is not thread-safe.
  */
 public final class TolerantComparison {
+
+  /** The conclusion from a match that needs more than another notation of the same value. */
+  public static final String MAY_BE_A_FAULT =
+      "The values cannot be compared, so there is no verdict: the representation may differ, or"
+          + " this may be a fault";
 
   /** A difference that a comparison accepts besides omitted defaults. */
   public enum Tolerance {
@@ -76,7 +83,41 @@ public final class TolerantComparison {
    * for an entry that a map would lack.
    */
   public boolean matches(ValuePattern pattern, Place place, SpecState state) {
+    ValueParts.forEachValue(pattern, this::noteKeys);
     return matchesAt(pattern, place.path(), variable(place, state));
+  }
+
+  private void noteKeys(LoggedValue logged) {
+    if (logged instanceof LoggedValue.Fields fields) {
+      sample.addLogged(fields.values().keySet());
+      fields.values().values().forEach(this::noteKeys);
+    }
+  }
+
+  /** Returns whether a place has a position 0 in a sequence. */
+  public boolean countsFromZero(Place place, SpecState state) {
+    if (!place.path().contains(new Place.Key("0"))) {
+      return false;
+    }
+    List<Part> parts = List.of(variable(place, state));
+    for (Place.Segment segment : place.path()) {
+      if (segment instanceof Place.Key key
+          && parts.stream()
+              .anyMatch(one -> OtherTypes.countsFromZero(key.text(), one.value(), one.history()))) {
+        return true;
+      }
+      parts = parts.stream().flatMap(one -> readings(one, segment, ValuePattern.any())).toList();
+    }
+    return false;
+  }
+
+  /** Returns whether the spec can have values of the same kinds as {@code logged} at a place. */
+  public boolean hasKindsOf(LoggedValue logged, Place place, SpecState state) {
+    Stream<Part> parts = Stream.of(variable(place, state));
+    for (Place.Segment segment : place.path()) {
+      parts = parts.flatMap(one -> readings(one, segment, ValuePattern.any()));
+    }
+    return parts.anyMatch(one -> OtherTypes.hasKindsOf(logged, one.history()));
   }
 
   /**
@@ -313,6 +354,11 @@ public final class TolerantComparison {
 
   private boolean entriesMatch(
       Map<String, ValuePattern> fields, TlaValue value, PartHistory history) {
+    if (acceptsOtherTypes
+        && fields.containsKey("0")
+        && OtherTypes.countsFromZero("0", value, history)) {
+      return true;
+    }
     Map<TlaValue, TlaValue> omitted = ValueParts.entries(value);
     List<String> unknown = new ArrayList<>();
     boolean isWhole = true;
@@ -355,6 +401,7 @@ public final class TolerantComparison {
       PartHistory inner = history.at(entry.getKey());
       // A field that the spec does not have may be another name for an omitted one.
       if (!(isRelated && mayBeDefault(entry.getValue(), inner, isTotal))
+          && hiddenFlag(entry.getKey(), history).isEmpty()
           && unknown.stream()
               .map(name -> Objects.requireNonNull(fields.get(name)))
               .noneMatch(field -> matches(field, entry.getValue(), inner))) {
@@ -362,6 +409,19 @@ public final class TolerantComparison {
       }
     }
     return history.hasDefaults(value);
+  }
+
+  /** Returns the unset value of a record's flag of presence, if the system does not show it. */
+  private Optional<TlaValue> hiddenFlag(TlaValue field, PartHistory record) {
+    return sample.isLogged(field) ? Optional.empty() : record.unsetFlag(field);
+  }
+
+  /** Returns whether a flag says that a record is absent, whatever its other fields still hold. */
+  private boolean isAbsent(TlaValue value, PartHistory history) {
+    return value instanceof TlaValue.RecordOf
+        && ValueParts.entries(value).entrySet().stream()
+            .anyMatch(
+                field -> hiddenFlag(field.getKey(), history).equals(Optional.of(field.getValue())));
   }
 
   private boolean mayBeDefault(TlaValue value, PartHistory entry, boolean isOfTotalFunction) {
@@ -424,10 +484,10 @@ public final class TolerantComparison {
     }
     return history.initial().equals(List.of(value))
         && (isNull(logged)
-            ? history.sampled().get().noneMatch(logged::matches)
+            ? !history.mayBe(logged::matches)
             : logged.equals(new LoggedValue.Whole(0))
                 && !(value instanceof TlaValue.Int)
-                && history.sampled().get().noneMatch(TlaValue.Int.class::isInstance));
+                && !history.mayBe(TlaValue.Int.class::isInstance));
   }
 
   private static boolean isNull(LoggedValue logged) {
@@ -441,7 +501,8 @@ public final class TolerantComparison {
     return initial.equals(List.of(value))
         || (sample.isBlank(value) && !(initial.size() == 1 && sample.isBlank(initial.getFirst())))
         || (history.neighbours().get().anyMatch(value::equals)
-            && (history.isBorrowed() || history.neighbours().get().noneMatch(sample::isBlank)));
+            && (history.isBorrowed() || history.neighbours().get().noneMatch(sample::isBlank)))
+        || isAbsent(value, history);
   }
 
   private boolean hasUnknownDefault(PartHistory entry) {

@@ -391,6 +391,11 @@ public sealed class SpecEngine implements Spec {
     }
 
     @Override
+    public SpecSource source() {
+      return super.spec.source();
+    }
+
+    @Override
     public Requirements requirements() {
       super.lock.checkOpen();
       SafetyParts safety = new SafetyParts(super.spec);

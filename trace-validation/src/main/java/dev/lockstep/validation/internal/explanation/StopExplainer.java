@@ -220,7 +220,10 @@ public final class StopExplainer {
     return new Validation.Stop(
         event,
         number,
-        explained.reason(),
+        explained.reason() instanceof Reason.ValuesDiffer(var action, var call, var all, var count)
+            ? new Reason.ValuesDiffer(
+                action, call, representations.withoutFalseNotes(all, event, shown.state()), count)
+            : explained.reason(),
         Optional.of(shown.state()),
         Optional.of(shown),
         allowed.calls().stream().limit(EventDiagnoser.MAX_ALLOWED).toList(),

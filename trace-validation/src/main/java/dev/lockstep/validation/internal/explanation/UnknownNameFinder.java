@@ -2,6 +2,7 @@ package dev.lockstep.validation.internal.explanation;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.observation.Observations;
+import dev.lockstep.observation.internal.shape.SpecShapes;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
@@ -83,7 +84,7 @@ final class UnknownNameFinder {
           choices.add(LoggedValue.keyText(instance.arguments().get(index)));
         }
       }
-      if (!choices.isEmpty() && !choices.contains(text.value())) {
+      if (!choices.isEmpty() && !choices.contains(text.value()) && !isPassed(call, index)) {
         return Optional.of(
             new Reason.UnknownArgument(
                 call.toString(),
@@ -116,13 +117,21 @@ final class UnknownNameFinder {
                       instance ->
                           Observations.otherKind(argument, instance.arguments().get(position)))
                   .toList();
-      if (!notes.isEmpty() && notes.stream().allMatch(Optional::isPresent)) {
+      if (!notes.isEmpty()
+          && notes.stream().allMatch(Optional::isPresent)
+          && !isPassed(call, index)) {
         return Optional.of(
             new Reason.UnknownArgument(
                 call.toString(), parameters.get(index) + " is " + notes.getFirst().orElseThrow()));
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns whether the spec's text can pass a logged argument, if only in other states. */
+  private boolean isPassed(LoggedCall call, int index) {
+    return SpecShapes.of(spec).argument(call.action(), index).literals().stream()
+        .anyMatch(call.arguments().orElseThrow().get(index)::matches);
   }
 
   private static void addAtoms(TlaValue value, Set<String> atoms) {

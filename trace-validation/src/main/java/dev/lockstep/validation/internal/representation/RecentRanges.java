@@ -61,7 +61,10 @@ public final class RecentRanges {
         for (Reached after : check.follow(event, state)) {
           after
               .difference()
-              .map(found -> "line %d may stand for another step: %s".formatted(event.line(), found))
+              .map(
+                  found ->
+                      "line %d may stand for another step: %s"
+                          .formatted(event.line(), found.text()))
               .ifPresent(why -> next.putIfAbsent(after.state(), why));
         }
       }

@@ -6,6 +6,7 @@ import static dev.lockstep.observation.internal.TolerantComparison.Tolerance.OTH
 
 import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.mapping.internal.translation.SpecWords;
+import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.Patterns;
@@ -14,7 +15,9 @@ import dev.lockstep.observation.internal.ShownValues;
 import dev.lockstep.observation.internal.SpecSample;
 import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.observation.internal.TolerantComparison;
+import dev.lockstep.observation.internal.shape.SpecShapes;
 import dev.lockstep.observation.internal.values.DeltaEvaluator;
+import dev.lockstep.search.Mentions;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Sketch;
@@ -35,8 +38,11 @@ import dev.lockstep.trace.ValuePattern;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.validation.internal.InstanceSampler;
 import dev.lockstep.value.TlaValue;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -46,6 +52,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,8 +68,36 @@ public final class RepresentationCheck {
 
   private static final int MAX_READINGS = 256;
 
-  /** A state within an event, with the first difference of representation on the way to it. */
-  record Reached(SpecState state, Optional<String> difference) {}
+  /** The number of recent events that show which fields the system logs. */
+  private static final int MAX_RECENT_EVENTS = 1000;
+
+  /**
+   * A difference between a logged value and the spec's that may be one of representation.
+   *
+   * @param isCertain whether the log shows the same value in another notation
+   */
+  record Mismatch(String text, boolean isCertain) {
+
+    static Mismatch guess(String text) {
+      return new Mismatch(text, false);
+    }
+
+    /** Returns the first guess, because it limits the conclusion, or else the first mismatch. */
+    static Optional<Mismatch> weakest(Stream<Mismatch> all) {
+      return all.min(Comparator.comparing(Mismatch::isCertain));
+    }
+
+    String sentences() {
+      return text
+          + ". "
+          + (isCertain
+              ? "Only the representation differs, so there is no verdict"
+              : TolerantComparison.MAY_BE_A_FAULT);
+    }
+  }
+
+  /** A state within an event, with a difference of representation on the way to it. */
+  record Reached(SpecState state, Optional<Mismatch> difference) {}
 
   public final MissedRemovals removals;
   public final SparseStart start;
@@ -83,6 +118,7 @@ public final class RepresentationCheck {
   /** For each call of the event that resembles an instance, whether it matches one exactly. */
   private final Map<LoggedCall, Boolean> recognised = new HashMap<>();
 
+  private final Deque<TraceEvent> recent = new ArrayDeque<>();
   private TraceEvent examined = TraceEvent.ANY;
   private @Nullable TraceException firstDifference;
   private Optional<String> doubt = Optional.empty();
@@ -105,7 +141,10 @@ public final class RepresentationCheck {
       return;
     }
     turnTo(event);
-    Optional<String> found =
+    recent.add(event);
+    recent.forEach(shown -> sample.addLogged(Mentions.in(shown)));
+    recent.clear();
+    Optional<Mismatch> found =
         states.stream()
             .flatMap(before -> follow(event, before).stream())
             .flatMap(after -> after.difference().stream())
@@ -115,9 +154,7 @@ public final class RepresentationCheck {
           LogErrors.at(
               event.origin().file(),
               event.line(),
-              found.get()
-                  + ". Only the representation differs, so there is no verdict"
-                  + " (docs/reference/log-formats.md#types)");
+              found.get().sentences() + " (docs/reference/log-formats.md#types)");
     } else if (!recognised.keySet().containsAll(wideReadings.keySet())) {
       noteUntriedReadings(event);
     }
@@ -126,6 +163,10 @@ public final class RepresentationCheck {
   /** Examines an event that agrees with a step from {@code state}. */
   public void examineTaken(TraceEvent event, SpecState state) {
     sample.addRecent(state);
+    if (recent.size() == MAX_RECENT_EVENTS) {
+      recent.removeFirst();
+    }
+    recent.addLast(event);
     removals.examine(event, state);
     start.examine(event, state, this);
   }
@@ -141,9 +182,9 @@ public final class RepresentationCheck {
   List<Reached> follow(TraceEvent event, SpecState before) {
     List<Reached> reached = new ArrayList<>();
     for (Reached after : targets(event, before)) {
-      List<String> differences = new ArrayList<>(after.difference().stream().toList());
+      List<Mismatch> differences = new ArrayList<>(after.difference().stream().toList());
       if (agrees(event, before, after.state(), differences)) {
-        reached.add(new Reached(after.state(), differences.stream().findFirst()));
+        reached.add(new Reached(after.state(), Mismatch.weakest(differences.stream())));
       }
     }
     return reached;
@@ -232,13 +273,16 @@ public final class RepresentationCheck {
   private void take(LoggedCall call, LoggedCall reading, Reached source, Set<Reached> targets) {
     LooseFilter filter = new LooseFilter(call, new EventFilter(reading), recognised, otherTypes);
     for (SpecStep step : steps(source.state(), filter, reading.equals(call) ? null : reading)) {
-      Optional<String> difference =
+      Optional<Mismatch> difference =
           step.calls().stream()
               .filter(taken -> taken.name().equals(call.action()))
               .findFirst()
               .filter(taken -> !new EventFilter(call).wants(taken.name(), taken.arguments()))
               .map(taken -> describe(call, taken));
-      targets.add(new Reached(step.target(), source.difference().or(() -> difference)));
+      targets.add(
+          new Reached(
+              step.target(),
+              Mismatch.weakest(Stream.concat(source.difference().stream(), difference.stream()))));
     }
   }
 
@@ -254,6 +298,9 @@ public final class RepresentationCheck {
         all.add(with(reading, index, quoted));
         if (parsed instanceof LoggedValue.Items items && items.values().size() == 1) {
           all.add(with(reading, index, items.values().getFirst()));
+        } else if (!(parsed instanceof LoggedValue.Items
+            || parsed instanceof LoggedValue.Nothing)) {
+          all.add(with(reading, index, new LoggedValue.Items(List.of(parsed))));
         }
       }
     }
@@ -262,6 +309,12 @@ public final class RepresentationCheck {
     for (int index = 0; index < logged.size(); index++) {
       all.add(with(logged, index, new LoggedValue.Nothing()));
       all.add(with(likely, index, new LoggedValue.Nothing()));
+      if (logged.get(index) instanceof LoggedValue.Fields fields) {
+        Set<String> names = SpecShapes.of(spec).argument(call.action(), index).fields().keySet();
+        for (LoggedValue renamed : renamings(fields.values(), names)) {
+          all.add(with(logged, index, renamed));
+        }
+      }
     }
     try {
       LooseFilter loose =
@@ -282,6 +335,21 @@ public final class RepresentationCheck {
                     new LoggedCall(call.action(), Optional.of(reading), call.like())))
         .distinct()
         .toList();
+  }
+
+  /** Returns readings of a record in which one unknown field has one of the spec's names. */
+  private static List<LoggedValue> renamings(Map<String, LoggedValue> fields, Set<String> names) {
+    List<LoggedValue> all = new ArrayList<>();
+    for (String unknown : fields.keySet()) {
+      for (String name : new TreeSet<>(names)) {
+        if (!names.contains(unknown) && !fields.containsKey(name) && all.size() < MAX_READINGS) {
+          var copy = new TreeMap<>(fields);
+          copy.put(name, copy.remove(unknown));
+          all.add(new LoggedValue.Fields(copy));
+        }
+      }
+    }
+    return all;
   }
 
   /**
@@ -354,18 +422,22 @@ public final class RepresentationCheck {
   }
 
   private boolean agrees(
-      TraceEvent event, SpecState before, SpecState after, List<String> differences) {
-    List<Claim> claims = new ArrayList<>(event.claims());
-    event
-        .state()
-        .forEach(
-            (place, value) ->
-                claims.add(new Claim(Claim.Kind.AFTER, place, new ValuePattern.Is(value))));
+      TraceEvent event, SpecState before, SpecState after, List<Mismatch> differences) {
+    List<Claim> claims = claims(event);
+    Optional<Place> fromZero = placeFromZero(event, claims, after);
+    if (fromZero.isPresent()) {
+      // The other positions in the event are then shifted too, so none of them can be compared.
+      differences.add(
+          Mismatch.guess(
+              fromZero.get()
+                  + " has the position 0, but the spec counts from 1; add 1 to the positions"));
+      return true;
+    }
     for (Claim claim : claims) {
       if (agreesExactly(TraceEvent.ANY.withClaims(List.of(claim)), before, after)) {
         continue;
       }
-      Optional<String> difference = difference(claim, before, after);
+      Optional<Mismatch> difference = difference(claim, before, after);
       if (difference.isEmpty()) {
         return false;
       }
@@ -377,37 +449,85 @@ public final class RepresentationCheck {
           return false;
         }
         differences.add(
-            "a change of "
-                + delta.getKey()
-                + " does not write a value as the spec does; use the spec's types, log all keys and"
-                + " fields, and set a default value instead of removing a key");
+            Mismatch.guess(
+                "a change of "
+                    + delta.getKey()
+                    + " does not write a value as the spec does; use the spec's types, log all keys"
+                    + " and fields, and set a default value instead of removing a key"));
       }
     }
     return true;
   }
 
+  /** Returns a place or the path of a change that counts the positions of a sequence from 0. */
+  private Optional<Place> placeFromZero(TraceEvent event, List<Claim> claims, SpecState state) {
+    List<Place> places = new ArrayList<>(claims.stream().map(Claim::place).toList());
+    event
+        .delta()
+        .forEach(
+            (variable, changes) ->
+                changes.stream()
+                    .map(change -> change.path().stream().<Place.Segment>map(Place.Key::new))
+                    .forEach(path -> places.add(new Place(variable, path.toList()))));
+    return places.stream().filter(place -> otherTypes.countsFromZero(place, state)).findFirst();
+  }
+
+  /** Returns the differences without the notes on kinds of values that the spec can have too. */
+  public List<Difference> withoutFalseNotes(
+      List<Difference> differences, TraceEvent event, SpecState state) {
+    List<Claim> claims = claims(event);
+    return differences.stream()
+        .map(
+            one ->
+                one.isOtherKind()
+                        && claims.stream()
+                            .anyMatch(
+                                claim ->
+                                    one.isAbout(claim)
+                                        && claim.pattern() instanceof ValuePattern.Is known
+                                        && otherTypes.hasKindsOf(
+                                            known.value(), claim.place(), state))
+                    ? new Difference(
+                        one.place(), one.logged(), one.expected(), one.spec(), List.of())
+                    : one)
+        .toList();
+  }
+
+  /** Returns the claims of an event, including one for each value that it shows. */
+  private static List<Claim> claims(TraceEvent event) {
+    List<Claim> claims = new ArrayList<>(event.claims());
+    event
+        .state()
+        .forEach(
+            (place, value) ->
+                claims.add(new Claim(Claim.Kind.AFTER, place, new ValuePattern.Is(value))));
+    return claims;
+  }
+
   /** Describes the difference of representation that alone makes a claim false, if there is one. */
-  private Optional<String> difference(Claim claim, SpecState before, SpecState after) {
+  private Optional<Mismatch> difference(Claim claim, SpecState before, SpecState after) {
     Place place = claim.place();
     TlaValue variable = (claim.kind() == Claim.Kind.BEFORE ? before : after).get(place.variable());
     Optional<TlaValue> old = LooseComparison.at(place, before.get(place.variable()));
     Optional<TlaValue> there = LooseComparison.at(place, variable);
     if (there.isPresent() && holds(claim, old, there.get())) {
-      return Optional.of(describe(place.toString(), claim.pattern(), there.get()));
+      return Optional.of(
+          new Mismatch(describe(place.toString(), claim.pattern(), there.get()), true));
     }
     if (holds(defaults, claim, before, after)) {
-      return Optional.of(describeOmission(place, claim.pattern(), there));
+      return Optional.of(Mismatch.guess(describeOmission(place, claim.pattern(), there)));
     }
     if (holds(otherTypes, claim, before, after)) {
       return Optional.of(
-          there
-              .map(value -> describe(place.toString(), claim.pattern(), value))
-              .orElseGet(
-                  () ->
-                      "%s has a key that the spec does not use in %s; log the spec's key, or convert it in a mapping"
-                          .formatted(place, Observations.cut(LoggedValue.of(variable)))));
+              there
+                  .map(value -> describe(place.toString(), claim.pattern(), value))
+                  .orElseGet(
+                      () ->
+                          "%s has a key that the spec does not use in %s; log the spec's key, or convert it in a mapping"
+                              .formatted(place, Observations.cut(LoggedValue.of(variable)))))
+          .map(Mismatch::guess);
     }
-    return LooseComparison.unsuitableProjection(place, variable);
+    return LooseComparison.unsuitableProjection(place, variable).map(Mismatch::guess);
   }
 
   private DeltaEvaluator deltas() {
@@ -468,21 +588,25 @@ public final class RepresentationCheck {
         change.arguments().stream().map(reading).toList());
   }
 
-  private static String describe(LoggedCall call, ActionCall taken) {
+  private static Mismatch describe(LoggedCall call, ActionCall taken) {
     List<LoggedValue> logged = call.arguments().orElseThrow();
+    List<Mismatch> all = new ArrayList<>();
     for (int index = 0; index < logged.size(); index++) {
       ValuePattern pattern =
           logged.get(index) instanceof LoggedValue.Nothing
               ? call.like().getOrDefault(index, ValuePattern.any())
               : new ValuePattern.Is(logged.get(index));
-      if (!Patterns.fits(pattern, taken.arguments().get(index))) {
-        return describe(
-            "argument " + (index + 1) + " of " + call.action(),
-            pattern,
-            taken.arguments().get(index));
+      TlaValue value = taken.arguments().get(index);
+      if (!Patterns.fits(pattern, value)) {
+        String subject = "argument " + (index + 1) + " of " + call.action();
+        all.add(
+            new Mismatch(describe(subject, pattern, value), LooseComparison.fits(pattern, value)));
       }
     }
-    return "the log has " + Observations.cut(call) + " for " + Observations.cut(taken);
+    return Mismatch.weakest(all.stream())
+        .orElse(
+            Mismatch.guess(
+                "the log has " + Observations.cut(call) + " for " + Observations.cut(taken)));
   }
 
   private static String describe(String subject, ValuePattern pattern, TlaValue value) {
@@ -511,11 +635,11 @@ public final class RepresentationCheck {
           default ->
               "convert it in a mapping, with \"values\", a pattern, or \"types\" in the layout";
         };
-    return found
-        + ", but the spec's value is written "
-        + Observations.cut(LoggedValue.of(value))
-        + "; log it so, or "
-        + advice;
+    String form =
+        LooseComparison.fits(pattern, value)
+            ? "%s, but the spec's value is written %s; log it so, or %s"
+            : "%s, but the spec has %s; if that is meant, log it so, or %s";
+    return form.formatted(found, Observations.cut(LoggedValue.of(value)), advice);
   }
 
   private boolean agreesExactly(TraceEvent event, SpecState before, SpecState after) {

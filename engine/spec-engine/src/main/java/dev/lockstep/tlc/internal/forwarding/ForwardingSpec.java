@@ -12,6 +12,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecMutation;
 import dev.lockstep.tlc.SpecOutline;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.internal.definitions.Definitions;
 import dev.lockstep.tlc.internal.names.ActionNames;
@@ -95,6 +96,11 @@ public abstract class ForwardingSpec implements InspectableSpec {
   @Override
   public List<String> invariants() {
     return reference.invariants();
+  }
+
+  @Override
+  public SpecSource source() {
+    return ((InspectableSpec) reference).source();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.sessions;
 
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.definitions.Definitions;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public interface InspectableSpec extends Spec {
 
   /** Returns the definitions whose values can be observed. */
   Definitions definitions();
+
+  /** Returns the source from which the spec was loaded. */
+  SpecSource source();
 
   /** Returns the conditions that the configuration requires of a run. */
   Requirements requirements();
