@@ -243,12 +243,12 @@ final class OneVerdictTest {
     Path two = log("nodes/n2", "{'node':'n2','clock':1,'action':'Claim','args':['n2']}");
     assertAgree(
         Verdict.VIOLATED,
-        unchecked.validateMerged(one.getParent()),
+        unchecked.validateMerged(folder.resolve("nodes")),
         "validate",
         spec,
         "--no-invariants",
         "--merge",
-        one.getParent().toString());
+        folder.resolve("nodes").toString());
     assertAgree(
         Verdict.HOLDS,
         unchecked.validateMerged(Order.LOGS, one, two),
