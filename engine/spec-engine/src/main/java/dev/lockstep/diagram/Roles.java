@@ -3,6 +3,7 @@ package dev.lockstep.diagram;
 import dev.lockstep.catalog.Diagram;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.value.TlaValue;
 import dev.lockstep.value.TlaValue.FunctionOf;
 import dev.lockstep.value.TlaValue.Int;
@@ -82,7 +83,7 @@ public final class Roles {
     Optional<RoleHeuristics> guess =
         diagram.isPresent()
             ? Optional.empty()
-            : Optional.of(RoleHeuristics.of(spec.actions(), families));
+            : Optional.of(RoleHeuristics.of(ActionNames.principalActions(spec), families));
     return new Roles(diagram, guess, families);
   }
 

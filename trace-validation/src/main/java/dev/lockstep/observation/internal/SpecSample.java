@@ -10,6 +10,7 @@ import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.explanation.SamplingFilter;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
@@ -234,7 +235,7 @@ public final class SpecSample {
     for (int n = 0; n < MAX_EXPANDED_STATES && states.size() < limit && !open.isEmpty(); n++) {
       // Alternating between both ends reaches both near and distant states.
       SpecState from = n % 2 == 0 ? open.removeFirst() : open.removeLast();
-      for (String action : spec.actions().keySet()) {
+      for (String action : ActionNames.principalActions(spec).keySet()) {
         TimeLimit.check();
         for (SpecStep step : successors(from, new EventFilter(LoggedCall.of(action)))) {
           steps.add(List.of(from, step.target()));

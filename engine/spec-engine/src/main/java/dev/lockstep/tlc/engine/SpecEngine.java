@@ -33,6 +33,8 @@ import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.engine.internal.mutation.SpecMutator;
+import dev.lockstep.tlc.engine.internal.names.SpecActionNames;
+import dev.lockstep.tlc.engine.internal.names.StepMembership;
 import dev.lockstep.tlc.engine.internal.reads.ReadAnalysis;
 import dev.lockstep.tlc.engine.internal.symmetry.AtomTable;
 import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
@@ -80,6 +82,7 @@ public sealed class SpecEngine implements Spec {
   private final ActionBounds bounds;
   private final ActionExplainer explainer;
   private @Nullable ActionParts parts;
+  private volatile @Nullable SpecActionNames names;
   private final NamedFormulas formulas;
   private final List<String> invariants;
   private final Runnable onClose;
@@ -161,12 +164,28 @@ public sealed class SpecEngine implements Spec {
 
   @Override
   public SortedMap<String, List<String>> actions() {
-    return next.parameters();
+    return names().membership().actions();
   }
 
   @Override
   public Set<String> actionLabels() {
-    return next.labels();
+    return names().labels();
+  }
+
+  /** Scans the operators when they are first needed. */
+  private SpecActionNames names() {
+    SpecActionNames known = names;
+    if (known == null) {
+      synchronized (this) {
+        known = names;
+        if (known == null) {
+          lock.checkOpen();
+          known = new SpecActionNames(this, new StepMembership(spec, explainer));
+          names = known;
+        }
+      }
+    }
+    return known;
   }
 
   @Override
@@ -207,7 +226,8 @@ public sealed class SpecEngine implements Spec {
   @Override
   public List<SpecStep> successors(
       SpecState state, ActionFilter filter, Predicate<SpecState> accepts) throws SpecException {
-    return spec.successors(state, filter, accepts);
+    List<SpecStep> direct = spec.successors(state, filter, accepts);
+    return names().membership().complete(direct, state, filter, accepts, (from, to) -> to);
   }
 
   @Override
@@ -318,7 +338,10 @@ public sealed class SpecEngine implements Spec {
   public List<ActionExplanation> explain(SpecState state, ActionFilter filter)
       throws SpecException {
     TLCState asked = spec.toInterpreted(state).state();
-    return spec.walk(() -> "the next-state relation", () -> explainer.explain(asked, filter));
+    StepMembership membership = names().membership();
+    return spec.walk(
+        () -> "the next-state relation",
+        () -> membership.complete(explainer.explain(asked, filter), asked, filter));
   }
 
   @Override
@@ -410,7 +433,7 @@ public sealed class SpecEngine implements Spec {
 
     @Override
     public ActionNames actionNames() {
-      throw new UnsupportedOperationException();
+      return super.names();
     }
 
     @Override

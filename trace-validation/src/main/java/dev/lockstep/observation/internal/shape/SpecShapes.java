@@ -5,6 +5,7 @@ import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
@@ -64,7 +65,7 @@ public final class SpecShapes {
         Configuration config = Configuration.of(source);
         Map<String, TlaValue> constants = new HashMap<>(config.constants());
         constants.putAll(spec.constants());
-        SpecShapes shapes = new SpecShapes(spec.actions().keySet(), constants);
+        SpecShapes shapes = new SpecShapes(ActionNames.principalActions(spec).keySet(), constants);
         shapes.add(
             ModuleTrees.parse(source.module(), source.directories(), config.replacements()),
             config);

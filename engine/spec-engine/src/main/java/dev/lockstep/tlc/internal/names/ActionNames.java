@@ -4,12 +4,12 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
-import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The operators that the next-state relation of a spec reaches. A step <em>belongs to</em> every
@@ -55,41 +55,79 @@ public interface ActionNames {
    */
   record Offer(List<ActionCall> calls, Set<String> truncated) {}
 
+  /** A spec that knows its names. */
+  interface Source {
+    /** Returns the operators that the next-state relation reaches. */
+    ActionNames actionNames();
+  }
+
   /** Returns the names of a spec that was created by {@link Spec#load}, or of a view of one. */
   static ActionNames of(Spec spec) {
-    return ((InspectableSpec) spec).actionNames();
+    return ((Source) spec).actionNames();
+  }
+
+  /**
+   * Returns the {@linkplain Spec#actions actions} of any spec that are not {@linkplain #isSecondary
+   * secondary}.
+   */
+  static SortedMap<String, List<String>> principalActions(Spec spec) {
+    SortedMap<String, List<String>> actions = new TreeMap<>(spec.actions());
+    if (spec instanceof Source source) {
+      ActionNames names = source.actionNames();
+      actions.keySet().removeIf(names::isSecondary);
+    }
+    return actions;
   }
 
   /** Returns the name of the next-state relation. */
   String root();
 
-  /** Returns all operators by name, including the next-state relation. A view does not alter them. */
+  /**
+   * Returns whether a name neither labels steps of the spec nor encloses a label, but is a helper
+   * or a branch inside an action, or an alias.
+   */
+  boolean isSecondary(String name);
+
+  /**
+   * Returns all operators by name, including the next-state relation. In a view, they have their
+   * parameters without choices, and a label is disabled or stutters if the steps with that label
+   * do.
+   */
   SortedMap<String, Operator> operators();
+
+  /** Returns a view that omits no steps. */
+  default Spec view(Map<String, List<String>> names) {
+    return view(names, Set.of());
+  }
 
   /**
    * Returns a view of the spec in which steps are labelled with the given names. The view shares
-   * its states with the spec, and closing either closes both.
+   * its states with the spec, and closing either closes both. In the view, a filter that accepts a
+   * label selects only the steps with that label.
    *
    * <p>If a step belongs to several of the names, {@link SpecStep#action} is the first of these:
    *
    * <ol>
-   *   <li>a name inside the step's released label that is not itself a released label;
+   *   <li>the innermost name inside the step's label that labels no step of the spec;
+   *   <li>the innermost name from the released label to the label that is not a released label;
    *   <li>the released label;
-   *   <li>another name inside it;
-   *   <li>the innermost name that encloses it.
+   *   <li>the innermost name that is the label or encloses it;
+   *   <li>the innermost name inside the label.
    * </ol>
    *
-   * <p>A step that belongs to none of the names keeps its label.
+   * <p>A step that belongs to none of the names keeps its label. A step of {@code A /\ B} is
+   * returned under both names if both are given.
    *
    * @param names for each name, the {@linkplain Operator#choices choices} whose values are appended
    *     to its arguments. Names that the spec lacks are ignored
+   * @param omitted further names, whose steps the view does not have
    */
-  Spec view(Map<String, List<String>> names);
+  Spec view(Map<String, List<String>> names, Set<String> omitted);
 
   /**
    * Returns the labels for which the quantifiers of the next-state relation have bindings in a
-   * state, whether or not the guards allow the steps. A set that cannot be evaluated counts as
-   * empty.
+   * state. The guards around a call have to hold, but those inside it need not. A set that cannot
+   * be evaluated counts as empty.
    *
    * @param limit the maximum number of calls for each name
    */

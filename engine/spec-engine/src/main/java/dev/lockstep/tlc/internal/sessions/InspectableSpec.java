@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * A spec with the additional queries that Lockstep's own tools need, which are not part of the API.
  */
-public interface InspectableSpec extends Spec {
+public interface InspectableSpec extends Spec, ActionNames.Source {
 
   /**
    * Returns whether {@code spec} defines {@code name} as an action that its next-state relation
@@ -25,9 +25,6 @@ public interface InspectableSpec extends Spec {
    * applies.
    */
   boolean isUnusedAction(String name);
-
-  /** Returns the operators that the next-state relation reaches. */
-  ActionNames actionNames();
 
   /** Returns the definitions whose values can be observed. */
   Definitions definitions();

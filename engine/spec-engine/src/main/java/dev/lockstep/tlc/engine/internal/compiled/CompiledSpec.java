@@ -18,8 +18,10 @@ import dev.lockstep.tlc.engine.internal.interpreted.EvaluationLock;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NamedFormulas;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
+import dev.lockstep.tlc.engine.internal.names.SpecActionNames;
 import dev.lockstep.tlc.internal.explanation.SamplingFilter;
 import dev.lockstep.tlc.internal.forwarding.ForwardingSpec;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.CrossCheckedSpec;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.LazyTerm;
@@ -128,6 +130,25 @@ public final class CompiledSpec extends ForwardingSpec implements CrossCheckedSp
   public List<SpecStep> successors(
       SpecState state, ActionFilter filter, Predicate<SpecState> accepts) throws SpecException {
     DualState from = states.checkOwn(state);
+    List<SpecStep> direct = byPath(from, filter, accepts);
+    return names().membership().complete(direct, from, filter, accepts, this::adopt);
+  }
+
+  @Override
+  public ActionNames actionNames() {
+    return names().of(this, this::adopt);
+  }
+
+  private SpecActionNames names() {
+    return (SpecActionNames) ActionNames.of(reference);
+  }
+
+  private SpecState adopt(SpecState from, SpecState target) {
+    return states.successorOf(states.checkOwn(from), target);
+  }
+
+  private List<SpecStep> byPath(DualState from, ActionFilter filter, Predicate<SpecState> accepts)
+      throws SpecException {
     NextRelation next = spec.next();
     NextRelation.Selection selection = next.select(filter);
     SuccessorsQuery query = new SuccessorsQuery(from, selection, accepts);

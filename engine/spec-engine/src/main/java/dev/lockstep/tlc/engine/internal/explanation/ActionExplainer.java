@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Conjunct;
@@ -10,6 +11,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.BoundExpression;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
+import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,12 +68,24 @@ public final class ActionExplainer {
     next.walk(
         state,
         filter,
-        (leaf, context, path) -> {
-          ActionAnalysis instance = new ActionAnalysis(state);
-          boolean enabled = instance.examine(leaf, context);
-          explanations.add(new ActionExplanation(path.action(), instance.conjuncts, enabled));
-        });
+        (leaf, context, path) -> explanations.add(explain(state, path.action(), leaf, context)));
     return List.copyOf(explanations);
+  }
+
+  /** Explains one instance of a leaf. */
+  public ActionExplanation explain(
+      TLCState state, ActionCall call, NextRelation.Leaf leaf, Context context) {
+    ActionAnalysis instance = new ActionAnalysis(state);
+    boolean enabled = instance.examine(leaf, context);
+    return new ActionExplanation(call, instance.conjuncts, enabled);
+  }
+
+  /** Explains a call inside a leaf, given the conjuncts on the way to it and in it. */
+  public ActionExplanation explain(
+      TLCState state, ActionCall call, List<ContextualFormula> conjuncts) {
+    ActionAnalysis instance = new ActionAnalysis(state);
+    boolean enabled = instance.examine(conjuncts);
+    return new ActionExplanation(call, instance.conjuncts, enabled);
   }
 
   /** The conjuncts of a formula, and the context that binds their names. */
@@ -111,6 +125,20 @@ public final class ActionExplainer {
         conjuncts.add(unsatisfiable);
       }
       return false;
+    }
+
+    /** Collects the conjuncts, and returns whether a next state satisfies them all. */
+    boolean examine(List<ContextualFormula> all) {
+      for (ContextualFormula one : all) {
+        if (!guardsHold(new Parts(List.of(one.node()), one.context()), List.of(), 0)) {
+          return false;
+        }
+      }
+      Conjunct unsatisfiable = firstUnsatisfiable();
+      if (unsatisfiable != null) {
+        conjuncts.add(unsatisfiable);
+      }
+      return unsatisfiable == null;
     }
 
     private boolean guardsHold(Parts parts, List<BoundExpression> after, int depth) {

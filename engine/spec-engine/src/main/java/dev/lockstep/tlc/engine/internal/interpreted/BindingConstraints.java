@@ -5,6 +5,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Call;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Choice;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Exists;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Instance;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Leaf;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Node;
 import dev.lockstep.tlc.engine.internal.syntax.SpecDefinitions;
 import java.util.BitSet;
@@ -110,6 +111,9 @@ final class BindingConstraints {
     }
     if (node instanceof Instance instance) {
       return of(instance.body());
+    }
+    if (node instanceof Leaf leaf && leaf.inside() != null) {
+      return of(leaf.inside());
     }
     Map<SymbolNode, Sketch> common = null;
     if (node instanceof Choice choice) {

@@ -44,6 +44,7 @@ import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.TLCGlobals;
+import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
@@ -440,28 +441,34 @@ public final class LoadedSpec {
       Predicate<SpecState> accepts,
       DistinctSteps steps)
       throws SpecException {
+    List<ActionCall> calls = List.of();
+    for (InterpretedState target : targets(from.state(), leaf.action(), context, path)) {
+      if (accepts.test(target)) {
+        calls = calls.isEmpty() ? path.calls() : calls;
+        steps.add(calls, target);
+      }
+    }
+  }
+
+  /** Returns the successors by the action of one leaf. The caller holds the {@link #lock}. */
+  public List<InterpretedState> targets(
+      TLCState from, Action action, Context context, NextRelation.Path path) throws SpecException {
     StateVec found;
     try {
-      found = tool.getNextStates(leaf.action(), context, from.state());
+      found = tool.getNextStates(action, context, from);
     } catch (RuntimeException | StackOverflowError e) {
       throw diagnostics.ofEvaluating(
-          path.action().toString(),
-          e,
-          tool,
-          traced -> traced.getNextStates(leaf.action(), context, from.state()));
+          path.action().toString(), e, tool, traced -> traced.getNextStates(action, context, from));
     }
-    List<ActionCall> calls = List.of();
+    List<InterpretedState> targets = new ArrayList<>(found.size());
     for (int i = 0; i < found.size(); i++) {
       TLCState target = found.elementAt(i);
       if (!target.allAssigned()) {
         throw diagnostics.ofIncompleteState("the successor by " + path.action(), target);
       }
-      InterpretedState settled = materialize(target, from.state());
-      if (accepts.test(settled)) {
-        calls = calls.isEmpty() ? path.calls() : calls;
-        steps.add(calls, settled);
-      }
+      targets.add(materialize(target, from));
     }
+    return targets;
   }
 
   /**

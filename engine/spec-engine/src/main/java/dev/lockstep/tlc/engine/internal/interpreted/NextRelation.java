@@ -7,50 +7,38 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
+import dev.lockstep.tlc.engine.internal.syntax.InstancePrefix;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
-import dev.lockstep.tlc.engine.internal.syntax.SpecDefinitions;
-import dev.lockstep.tlc.engine.internal.syntax.SubstitutionCapture;
 import dev.lockstep.tlc.internal.explanation.SamplingFilter;
 import dev.lockstep.value.TlaValue;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.RandomAccess;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.StringNode;
 import tla2sany.semantic.Subst;
-import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.EvalControl;
 import tlc2.tool.IContextEnumerator;
 import tlc2.tool.TLCState;
-import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
@@ -73,22 +61,12 @@ import util.UniqueString;
  * traversal tries only the quantifier bindings that can produce those arguments (see {@link
  * BindingConstraints}).
  *
- * <p>By convention, an operator {@code MC<X>} bounds a protocol's operator X for the model checker.
- * Its body is often a conjunction of X and other conjuncts, which would normally be a single leaf.
- * Instead, X is expanded and the other conjuncts are pushed down into its branches, so that the
- * operator names inside X appear in the tree. Conjuncts are pushed down in the same way in two more
- * cases:
- *
- * <ul>
- *   <li>in an operator {@code Extension<X>}, if its module extends the module of X;
- *   <li>in a conjunction outside all named actions, such as {@code Next /\ UNCHANGED more} or
- *       {@code open /\ (A \/ B)}.
- * </ul>
+ * <p>The innermost call above a leaf is the label of its steps. {@link RelationBuilder} decides
+ * where the leaves are.
  */
 public final class NextRelation {
 
   private static final String UNNAMED = "Next";
-  private static final int MAX_NODES = 20_000;
   private static final UniqueString CONJUNCTION = UniqueString.uniqueStringOf("$ConjList");
 
   /** A node of the tree. */
@@ -110,14 +88,24 @@ public final class NextRelation {
    *
    * @param parameters the formal parameters to which the arguments are bound in the body, or an
    *     empty list if the body is the application itself
+   * @param aliases the other names of the application, which do not label steps
+   * @param beside the conjuncts around the application, which are pushed down to its leaves
    */
   public record Call(
       int name,
       List<FormalParamNode> parameters,
       List<ExprOrOpArgNode> arguments,
+      List<InstancePrefix.Name> aliases,
+      List<SemanticNode> beside,
       Node body,
       BitSet names)
-      implements Node {}
+      implements Node {
+
+    /** Returns this call with another body. */
+    public Call with(Node other, BitSet otherNames) {
+      return new Call(name, parameters, arguments, aliases, beside, other, otherNames);
+    }
+  }
 
   /**
    * A formula that TLC evaluates as a whole.
@@ -126,14 +114,28 @@ public final class NextRelation {
    *     to it
    * @param conjuncts the conjuncts of the formula, together with those that were pushed down
    * @param bounds the conjuncts that are state predicates of an {@code MC<X>} operator
+   * @param releasedDepth the number of calls from the root down to the {@linkplain RelationBuilder
+   *     released label}, or {@link #RELEASED} if the released rules lead to this very leaf
+   * @param inside the calls in the conjuncts, if a filter can select the leaf by their names
    */
   public record Leaf(
       Action action,
       SemanticNode formula,
       List<SemanticNode> conjuncts,
       List<SemanticNode> bounds,
+      InstancePrefix prefix,
+      int releasedDepth,
+      @Nullable Node inside,
       BitSet names)
-      implements Node {}
+      implements Node {
+    public static final int RELEASED = -1;
+
+    /** Returns this leaf with the calls in its conjuncts. */
+    public Leaf with(Node calls) {
+      return new Leaf(
+          action, formula, conjuncts, bounds, prefix, releasedDepth, calls, calls.names());
+    }
+  }
 
   /** A callback for each leaf that a walk reaches. */
   public interface Visitor {
@@ -143,28 +145,20 @@ public final class NextRelation {
   private final FastTool tool;
   private final TlcValues values;
   private final Diagnostics diagnostics;
-  private final Map<String, Integer> numbers = new LinkedHashMap<>();
-  private final List<String> names = new ArrayList<>();
-  private final SortedMap<String, List<String>> parameters = new TreeMap<>();
-  private final Set<String> labels = new TreeSet<>();
+  private final Map<String, Integer> numbers = new HashMap<>();
+  private final List<String> names;
+  private final SortedMap<String, List<String>> parameters;
+  private final Set<String> labels;
   private final @Nullable Node root;
   private final Context rootContext;
   private final String rootName;
 
-  /** Binds the definitions that are expanded as written, although the model replaces them. */
-  private final Context originals;
-
-  /** Whether the tree only serves to inspect steps, and so may have more names than they have. */
-  private final boolean isForInspection;
-
   /** The names below which this tree has actions that the tree of the model does not name. */
-  private final Set<String> subdivided = new HashSet<>();
+  private final Set<String> subdivided;
 
   /** The positions of the arguments for each operator that a filter has selected, by its number. */
   private final Map<Integer, Optional<ArgumentPositions>> argumentPositions =
       new ConcurrentHashMap<>();
-
-  private int nodes;
 
   NextRelation(FastTool tool, TlcValues values, Diagnostics diagnostics) {
     this(
@@ -172,8 +166,7 @@ public final class NextRelation {
         values,
         diagnostics,
         tool.getNextStateSpec(),
-        Context.Empty,
-        /* isForInspection= */ false);
+        new RelationBuilder(tool, Context.Empty, /* isForInspection= */ false));
   }
 
   private NextRelation(
@@ -181,26 +174,38 @@ public final class NextRelation {
       TlcValues values,
       Diagnostics diagnostics,
       @Nullable Action next,
-      Context originals,
-      boolean isForInspection) {
-    this.isForInspection = isForInspection;
+      RelationBuilder builder) {
     this.tool = tool;
     this.values = values;
     this.diagnostics = diagnostics;
-    this.originals = originals;
-    if (next == null) {
-      root = null;
-      rootContext = Context.Empty;
-      rootName = UNNAMED;
-    } else {
-      OpDefNode definition = next.getOpDef();
-      rootName = definition == null ? UNNAMED : definition.getName().toString();
-      rootContext = next.con;
-      root = compile(next.pred, Scope.outermost(definition, rootName));
-      if (labels.contains(rootName)) {
-        parameters.putIfAbsent(rootName, List.of());
-      }
-    }
+    OpDefNode definition = next == null ? null : next.getOpDef();
+    rootName = definition == null ? UNNAMED : definition.getName().toString();
+    rootContext = next == null ? Context.Empty : next.con;
+    root = next == null ? null : builder.build(next.pred, definition, rootName);
+    names = builder.names;
+    parameters = builder.parameters;
+    labels = builder.labels;
+    subdivided = builder.subdivided;
+    names.forEach(name -> numbers.put(name, numbers.size()));
+  }
+
+  /**
+   * Creates a relation with another tree for the same formula.
+   *
+   * @param names the names of the operators in that tree, by number
+   */
+  public NextRelation(NextRelation original, @Nullable Node root, List<String> names) {
+    this.tool = original.tool;
+    this.values = original.values;
+    this.diagnostics = original.diagnostics;
+    this.rootName = original.rootName;
+    this.rootContext = original.rootContext;
+    this.parameters = original.parameters;
+    this.labels = original.labels;
+    this.subdivided = original.subdivided;
+    this.root = root;
+    this.names = List.copyOf(names);
+    names.forEach(name -> numbers.put(name, numbers.size()));
   }
 
   /**
@@ -216,8 +221,8 @@ public final class NextRelation {
         relation == null
             ? tool.getNextStateSpec()
             : new Action(relation.getBody(), Context.Empty, relation);
-    return new NextRelation(
-        tool, values, diagnostics, next, definitions, /* isForInspection= */ true);
+    RelationBuilder builder = new RelationBuilder(tool, definitions, /* isForInspection= */ true);
+    return new NextRelation(tool, values, diagnostics, next, builder);
   }
 
   /** Returns whether this tree has more specific names for steps that the model calls so. */
@@ -269,6 +274,11 @@ public final class NextRelation {
     return inner;
   }
 
+  /** Returns the names of the operators in the tree, by number. */
+  public List<String> names() {
+    return Collections.unmodifiableList(names);
+  }
+
   /** Returns the name of the operator with the given number. */
   public String nameOf(int number) {
     return names.get(number);
@@ -286,238 +296,17 @@ public final class NextRelation {
     return numbers.getOrDefault(name, -1);
   }
 
-  // ---- Building the tree from the syntax tree
-
-  /**
-   * The surroundings of the syntax node that is being compiled.
-   *
-   * @param definition the enclosing operator
-   * @param name the name under which the enclosing operator is applied
-   * @param outermost whether no named action has been entered yet
-   * @param open all enclosing operators, used to detect recursion
-   * @param before the conjuncts of enclosing formulas that precede the node
-   * @param after the conjuncts of enclosing formulas that follow the node
-   * @param bounds those of the conjuncts that are state predicates of an {@code MC<X>} operator
-   */
-  private record Scope(
-      @Nullable OpDefNode definition,
-      String name,
-      boolean outermost,
-      Set<OpDefNode> open,
-      List<ExprOrOpArgNode> before,
-      List<ExprOrOpArgNode> after,
-      List<SemanticNode> bounds) {
-
-    static Scope outermost(@Nullable OpDefNode definition, String name) {
-      return new Scope(
-          definition,
-          name,
-          true,
-          definition == null ? Set.of() : Set.of(definition),
-          List.of(),
-          List.of(),
-          List.of());
-    }
-
-    Scope enter(OpDefNode applied, String appliedAs, boolean isAll) {
-      Set<OpDefNode> more = new HashSet<>(open);
-      more.add(applied);
-      boolean stays = outermost && (isAll || Conjunctions.isActionGroup(applied));
-      return new Scope(applied, appliedAs, stays, more, before, after, bounds);
-    }
-
-    Scope withConjuncts(List<ExprOrOpArgNode> moreBefore, List<ExprOrOpArgNode> moreAfter) {
-      List<ExprOrOpArgNode> allBefore = new ArrayList<>(before);
-      allBefore.addAll(moreBefore);
-      List<ExprOrOpArgNode> allAfter = new ArrayList<>(moreAfter);
-      allAfter.addAll(after);
-      return new Scope(definition, name, outermost, open, allBefore, allAfter, bounds);
-    }
-
-    Scope withBounds(List<SemanticNode> moreBounds) {
-      List<SemanticNode> all = new ArrayList<>(bounds);
-      all.addAll(moreBounds);
-      return new Scope(definition, name, outermost, open, before, after, List.copyOf(all));
-    }
-  }
-
-  private Node compile(SemanticNode node, Scope scope) {
-    return switch (node) {
-      case OpApplNode application -> compile(application, scope);
-      case LetInNode let -> compile(let.getBody(), scope);
-      case LabelNode label -> compile(label.getBody(), scope);
-      case SubstInNode instance -> {
-        if (SubstitutionCapture.occurs(instance, scope.before(), tool)
-            || SubstitutionCapture.occurs(instance, scope.after(), tool)) {
-          yield leaf(instance, scope);
-        }
-        Node body = compile(instance.getBody(), scope);
-        yield new Instance(List.of(instance.getSubsts()), body, body.names());
-      }
-      default -> leaf(node, scope);
-    };
-  }
-
-  private Node compile(OpApplNode application, Scope scope) {
-    if (++nodes > MAX_NODES) {
-      return leaf(application, scope);
-    }
-    return switch (TlcNodes.opcode(application)) {
-      case 0 ->
-          application.getOperator() instanceof OpDefNode operator
-                  && SpecDefinitions.isUserDefined(operator)
-              ? call(application, operator, scope)
-              : leaf(application, scope);
-      case ToolGlobals.OPCODE_be -> exists(application, scope);
-      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> choice(application, scope);
-      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> conjunction(application, scope);
-      default -> leaf(application, scope);
-    };
-  }
-
-  private Node exists(OpApplNode quantifier, Scope scope) {
-    for (ExprNode domain : quantifier.getBdedQuantBounds()) {
-      if (domain.getLevel() > LevelConstants.VariableLevel) {
-        return leaf(quantifier, scope);
-      }
-    }
-    Node body = compile(quantifier.getArgs()[0], scope);
-    List<ExprOrOpArgNode> before = scope.before();
-    Action guard =
-        before.isEmpty()
-            ? null
-            : new Action(conjunction(before), Context.Empty, scope.definition());
-    return new Exists(quantifier, new QuantifierGuard(tool, guard), body, body.names());
-  }
-
-  private Node choice(OpApplNode disjunction, Scope scope) {
-    List<Node> branches = new ArrayList<>();
-    BitSet below = new BitSet();
-    for (ExprOrOpArgNode disjunct : disjunction.getArgs()) {
-      Node branch = compile(disjunct, scope);
-      branches.add(branch);
-      below.or(branch.names());
-    }
-    return new Choice(List.copyOf(branches), below);
-  }
-
-  private Node call(OpApplNode application, OpDefNode operator, Scope scope) {
-    String name = operator.getName().toString();
-    if (tool.lookup(operator, originals, false) instanceof OpDefNode definition
-        && BuiltInOPs.getOpCode(definition.getName()) == 0
-        && !scope.open().contains(definition)
-        && argumentsAreStateFunctions(application)) {
-      boolean isAll = Conjunctions.isNextRelation(application, tool);
-      Node body = compile(definition.getBody(), scope.enter(definition, name, isAll));
-      return call(name, operator, application, List.of(definition.getParams()), body);
-    }
-    return call(name, operator, application, List.of(), leaf(application, name, scope));
-  }
-
-  private Call call(
-      String name,
-      OpDefNode operator,
-      OpApplNode application,
-      List<FormalParamNode> bound,
-      Node body) {
-    parameters.putIfAbsent(
-        name, Stream.of(operator.getParams()).map(formal -> formal.getName().toString()).toList());
-    int number =
-        numbers.computeIfAbsent(
-            name,
-            added -> {
-              names.add(added);
-              return names.size() - 1;
-            });
-    BitSet below = (BitSet) body.names().clone();
-    below.set(number);
-    return new Call(number, bound, List.of(application.getArgs()), body, below);
-  }
-
-  private static boolean argumentsAreStateFunctions(OpApplNode application) {
-    for (ExprOrOpArgNode argument : application.getArgs()) {
-      if (argument.getLevel() > LevelConstants.VariableLevel) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /**
-   * Compiles a conjunction. It becomes a leaf, unless it bounds or extends an action by the naming
-   * convention, or adds conjuncts to a step outside all named actions.
-   */
-  private Node conjunction(OpApplNode application, Scope scope) {
-    List<SemanticNode> conjuncts = Conjunctions.flatten(application);
-    OptionalInt step = Conjunctions.indexOfBaseAction(conjuncts, scope.name(), scope.definition());
-    if (step.isEmpty() && scope.outermost()) {
-      step = Conjunctions.indexOfStep(conjuncts);
-      OpDefNode definition = scope.definition();
-      if (step.isEmpty() && isForInspection && definition != null) {
-        step = Conjunctions.indexOfExtendedAction(conjuncts, definition);
-        step.ifPresent(index -> subdivided.add(scope.name()));
-      }
-    }
-    if (step.isPresent() && conjuncts.get(step.getAsInt()) instanceof OpApplNode applied) {
-      int position = step.getAsInt();
-      Scope among =
-          scope.withConjuncts(
-              asArguments(conjuncts.subList(0, position)),
-              asArguments(conjuncts.subList(position + 1, conjuncts.size())));
-      if (Conjunctions.isChoice(applied)) {
-        // The other conjuncts apply to every alternative.
-        return compile(applied, among);
-      }
-      if (applied.getOperator() instanceof OpDefNode operator) {
-        List<SemanticNode> bounds = Conjunctions.bounds(conjuncts, scope.name(), operator);
-        return bounded(application, applied, operator, scope, among.withBounds(bounds));
-      }
-    }
-    return leaf(application, scope);
-  }
-
-  private Node bounded(
-      OpApplNode whole, OpApplNode applied, OpDefNode operator, Scope scope, Scope among) {
-    if (tool.lookup(operator, originals, false) instanceof OpDefNode definition
-        && !(definition.getBody() instanceof SubstInNode)) {
-      return call(applied, operator, among);
-    }
-    String name = operator.getName().toString();
-    return call(name, operator, applied, List.of(), leaf(whole, name, scope));
-  }
-
-  private static List<ExprOrOpArgNode> asArguments(List<SemanticNode> nodes) {
-    return nodes.stream().map(ExprOrOpArgNode.class::cast).toList();
-  }
-
   /** Returns the conjunction of formulas that share one context. */
   public OpApplNode conjunction(List<? extends SemanticNode> formulas) {
+    return conjunction(tool, formulas);
+  }
+
+  static OpApplNode conjunction(FastTool tool, List<? extends SemanticNode> formulas) {
     return new OpApplNode(
         CONJUNCTION,
         formulas.toArray(ExprOrOpArgNode[]::new),
         formulas.getFirst().getTreeNode(),
         tool.getSpecProcessor().getRootModule());
-  }
-
-  private Leaf leaf(SemanticNode node, Scope scope) {
-    return leaf(node, scope.name(), scope);
-  }
-
-  private Leaf leaf(SemanticNode node, String label, Scope scope) {
-    labels.add(label);
-    SemanticNode whole = node;
-    if (!scope.before().isEmpty() || !scope.after().isEmpty()) {
-      List<ExprOrOpArgNode> all = new ArrayList<>(scope.before());
-      all.add((ExprOrOpArgNode) node);
-      all.addAll(scope.after());
-      whole = conjunction(all);
-    }
-    return new Leaf(
-        new Action(whole, Context.Empty, scope.definition()),
-        node,
-        Conjunctions.flatten(whole),
-        scope.bounds(),
-        new BitSet());
   }
 
   // ---- Walking the tree without a state
@@ -575,6 +364,11 @@ public final class NextRelation {
     /** Returns the innermost application. */
     public ActionCall action() {
       return new ActionCall(name, arguments());
+    }
+
+    /** Returns the path without the innermost application, or null at the root. */
+    public @Nullable Path outer() {
+      return outer;
     }
 
     /** Returns all applications, outermost first. */

@@ -74,6 +74,10 @@ public final class ReadAnalysis implements Reads, PreciseReads {
         TLCState.Empty,
         scope -> {
           NextRelation.Node root = next.root();
+          if (next.numberOf(action) < 0 && !next.isRoot(action)) {
+            // The action stands inside a leaf, where the analysis does not look for it.
+            return false;
+          }
           if (root != null) {
             new ActionReads(scope, next.numberOf(action), arguments)
                 .traceDisabled(root, tool.getNextStateSpec().con, next.isRoot(action));

@@ -31,6 +31,10 @@ public final class SourceText {
       // The source position of @ is that of the whole EXCEPT clause.
       return "@";
     }
+    String rewritten = Connectives.text(node);
+    if (rewritten != null) {
+      return rewritten;
+    }
     TreeNode tree = node.getTreeNode();
     return tree == null ? node.toString() : of(tree);
   }

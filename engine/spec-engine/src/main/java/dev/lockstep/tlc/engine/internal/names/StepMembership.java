@@ -1,0 +1,270 @@
+package dev.lockstep.tlc.engine.internal.names;
+
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.ActionExplanation;
+import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.engine.internal.TlcNodes;
+import dev.lockstep.tlc.engine.internal.explanation.ActionExplainer;
+import dev.lockstep.tlc.engine.internal.interpreted.InterpretedState;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Call;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Choice;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Exists;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Instance;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Leaf;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Node;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.engine.internal.syntax.InstancePrefix;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.Action;
+import tlc2.tool.TLCState;
+import tlc2.util.Context;
+
+/**
+ * Selects steps by the operators that the {@link NextRelation} does not show: those inside its
+ * leaves, and the aliases of its calls. The steps are computed as usual, and {@link StepTracer}
+ * then decides to which calls they belong. The choice of a name can therefore never add a step or
+ * change an error. This class is thread-safe.
+ */
+public final class StepMembership {
+
+  /** The maximum number of formulas that are visited in one leaf to explain calls. */
+  static final int MAX_EXPLAINED = 10_000;
+
+  final LoadedSpec spec;
+  final Shapes shapes;
+  final OperatorScan scan;
+  final ActionExplainer explainer;
+
+  /** The relation in which a filter can select every operator. */
+  final NextRelation complete;
+
+  /** The calls of {@link #complete} that stand for an alias of the call below them. */
+  final Set<Node> aliases = TlcNodes.newIdentitySet();
+
+  /** The relation in which a filter finds only what it does not find in the spec's own tree. */
+  private final NextRelation remainder;
+
+  private final List<String> hiddenNames;
+  private final SortedMap<String, List<String>> actions = new TreeMap<>();
+
+  public StepMembership(LoadedSpec spec, ActionExplainer explainer) {
+    this.spec = spec;
+    this.explainer = explainer;
+    this.shapes = new Shapes(spec.tool());
+    this.scan = new OperatorScan(spec.tool(), shapes);
+    NextRelation next = spec.next();
+    next.names().forEach(name -> scan.add(name, next.parameters().getOrDefault(name, List.of())));
+    Node root = next.root();
+    Node all = null;
+    Node rest = null;
+    if (root != null) {
+      Action relation = spec.tool().getNextStateSpec();
+      scan.add(next.rootName(), List.of());
+      OperatorScan.Entry top =
+          scan.entries().getOrDefault(next.rootName(), new OperatorScan.Entry(List.of()));
+      top.body = new Formula(relation.pred, relation.con, InstancePrefix.NONE);
+      scan.scan(top.body, List.of(top));
+      all = copy(root, next.rootContext(), null, /* showsCalls= */ true);
+      rest = copy(root, next.rootContext(), null, /* showsCalls= */ false);
+    }
+    this.complete = new NextRelation(next, all, scan.names());
+    this.remainder = new NextRelation(next, rest, scan.names());
+    this.hiddenNames =
+        rest == null ? List.of() : rest.names().stream().mapToObj(scan.names()::get).toList();
+    actions.putAll(next.parameters());
+    hiddenNames.forEach(name -> actions.putIfAbsent(name, parameters(name)));
+  }
+
+  List<String> parameters(String name) {
+    OperatorScan.Entry entry = scan.entries().get(name);
+    return entry == null ? List.of() : entry.parameters;
+  }
+
+  /** Returns the parameter names of all operators by which a filter can select steps. */
+  public SortedMap<String, List<String>> actions() {
+    return Collections.unmodifiableSortedMap(actions);
+  }
+
+  private Node copy(Node node, Context context, @Nullable Call above, boolean showsCalls) {
+    Context inner = spec.next().contextBelow(node, context);
+    return switch (node) {
+      case Choice choice ->
+          OperatorScan.choice(
+              choice.branches().stream().map(one -> copy(one, inner, null, showsCalls)).toList());
+      case Exists exists -> {
+        Node body = copy(exists.body(), inner, null, showsCalls);
+        yield new Exists(exists.quantifier(), exists.guard(), body, body.names());
+      }
+      case Instance instance -> {
+        Node body = copy(instance.body(), inner, null, showsCalls);
+        yield new Instance(instance.substitutions(), body, body.names());
+      }
+      case Call call -> {
+        Node body = copy(call.body(), inner, call, showsCalls);
+        BitSet names = (BitSet) body.names().clone();
+        if (showsCalls) {
+          names.set(call.name());
+        }
+        Node outer = call.with(body, names);
+        for (InstancePrefix.Name alias : call.aliases()) {
+          outer = scan.call(alias, List.of(), outer);
+          aliases.add(outer);
+        }
+        yield outer;
+      }
+      case Leaf leaf -> {
+        List<Node> parts = new ArrayList<>();
+        for (Formula conjunct : Formula.conjuncts(leaf, context)) {
+          parts.add(withoutLabel(scan.scan(conjunct, List.of()), above, context));
+        }
+        yield leaf.with(OperatorScan.choice(parts));
+      }
+    };
+  }
+
+  /**
+   * Removes the call at the top of a conjunct if the tree shows it already. That happens if the
+   * leaf is the application itself. The tree has no values for primed arguments, however.
+   */
+  private Node withoutLabel(Node conjunct, @Nullable Call label, Context context) {
+    return label != null
+            && conjunct instanceof Call call
+            && call.name() == label.name()
+            && call.arguments().equals(label.arguments())
+            && call.arguments().stream()
+                .noneMatch(argument -> ReadScope.dependsOnNextState(spec.tool(), argument, context))
+            && !call.body().names().get(call.name())
+        ? new Call(
+            scan.numberOf(spec.next().rootName()),
+            call.parameters(),
+            call.arguments(),
+            List.of(),
+            List.of(),
+            call.body(),
+            call.body().names())
+        : conjunct;
+  }
+
+  /** Returns whether a filter may select steps that a walk of the spec's own tree does not find. */
+  private boolean wantsMore(ActionFilter filter) {
+    if (filter instanceof LabelledSpec.PathFilter) {
+      return false;
+    }
+    for (String name : hiddenNames) {
+      if (filter.wantsName(name)) {
+        String root = complete.rootName();
+        return !(filter.wantsName(root) && filter.wants(root, List.of()));
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Adds the steps that a filter selects by other names than those on their paths.
+   *
+   * @param direct the steps that the filter selects by their paths
+   * @param adopt converts a source and a target to a target in the caller's representation
+   */
+  public List<SpecStep> complete(
+      List<SpecStep> direct,
+      SpecState state,
+      ActionFilter filter,
+      Predicate<SpecState> accepts,
+      BinaryOperator<SpecState> adopt)
+      throws SpecException {
+    if (!wantsMore(filter)) {
+      return direct;
+    }
+    TLCState from = spec.toInterpreted(state).state();
+    Wanted wanted = new Wanted(remainder.select(filter).wanted(), filter, Map.of());
+    Set<SpecState> known = new HashSet<>();
+    direct.forEach(step -> known.add(step.target()));
+    Set<SpecStep> steps = new LinkedHashSet<>(direct);
+    NextRelation.Visitor visitor =
+        (leaf, context, path) -> {
+          List<Formula> conjuncts = Formula.conjuncts(leaf, context);
+          for (InterpretedState found : spec.targets(from, leaf.action(), context, path)) {
+            SpecState target = adopt.apply(state, found);
+            if (known.contains(target)) {
+              continue;
+            }
+            List<ActionCall> calls = new ArrayList<>(path.calls());
+            if (calls.stream().noneMatch(call -> filter.wants(call.name(), call.arguments()))) {
+              List<ActionCall> inside =
+                  new StepTracer(this, wanted, from, found.state()).calls(conjuncts);
+              if (inside.isEmpty()) {
+                continue;
+              }
+              calls.addAll(calls.size() - 1, inside);
+            }
+            if (accepts.test(target)) {
+              steps.add(new SpecStep(calls, target));
+            }
+          }
+        };
+    return spec.walk(
+        () -> "the next-state relation",
+        () -> {
+          remainder.walk(from, filter, visitor);
+          return List.copyOf(steps);
+        });
+  }
+
+  /**
+   * Adds explanations for the calls that a filter selects inside the leaves, unless it has already
+   * selected calls of the same name by their paths. The caller holds the spec's lock.
+   */
+  public List<ActionExplanation> complete(
+      List<ActionExplanation> direct, TLCState state, ActionFilter filter) throws SpecException {
+    if (!wantsMore(filter)) {
+      return direct;
+    }
+    List<ActionExplanation> all = new ArrayList<>(direct);
+    Set<String> explained = new HashSet<>();
+    direct.forEach(explanation -> explained.add(explanation.call().name()));
+    Wanted wanted = new Wanted(remainder.select(filter).wanted(), filter, Map.of());
+    remainder.walk(
+        state,
+        filter,
+        (leaf, context, path) -> {
+          List<RouteFinder.Route> routes = new ArrayList<>();
+          List<Formula> conjuncts = Formula.conjuncts(leaf, context);
+          path.calls().stream()
+              .filter(call -> hiddenNames.contains(call.name()) && filter.wantsName(call.name()))
+              .filter(call -> filter.wants(call.name(), call.arguments()))
+              .forEach(call -> routes.add(new RouteFinder.Route(call, List.of(), conjuncts)));
+          if (routes.isEmpty()) {
+            new RouteFinder(this, wanted, state, MAX_EXPLAINED, routes::add).find(conjuncts);
+          }
+          for (RouteFinder.Route route : routes) {
+            ActionExplanation explanation = explain(route, state);
+            if (explanation.enabled() || !explained.contains(route.call().name())) {
+              all.add(explanation);
+            }
+          }
+        });
+    return all.stream().distinct().toList();
+  }
+
+  ActionExplanation explain(RouteFinder.Route route, TLCState state) {
+    return explainer.explain(
+        state, route.call(), route.conjuncts().stream().map(Formula::contextual).toList());
+  }
+}
