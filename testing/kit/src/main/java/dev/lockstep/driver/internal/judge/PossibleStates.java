@@ -118,6 +118,13 @@ final class PossibleStates {
     return copy;
   }
 
+  /** Returns the result of giving up a search that was cut off. */
+  PossibleStates withoutCandidates() {
+    PossibleStates none = copy(scope);
+    none.candidates = List.of();
+    return none;
+  }
+
   /** Returns the states that fit the last observation. */
   List<Candidate> candidates() {
     return candidates;

@@ -45,6 +45,9 @@ public final class TrialWalk {
   /** The search that recognises a last step out of the bounds, which is the usual case. */
   private static final PossibleStates.Scope LAST_STEP = new PossibleStates.Scope(true, 200);
 
+  /** A search that was cut off can no longer blame the code, so it ends after this many states. */
+  private static final int MAX_EFFORT_AFTER_CUT = 200_000;
+
   private final TrialContext context;
   private final CodeUnderTest code;
   private final StateSpace space;
@@ -418,7 +421,12 @@ public final class TrialWalk {
 
   private PossibleStates judgeWithoutBounds() throws SpecException {
     PossibleStates states = atStart(context.widestScope());
+    long effort = 0;
     for (Exchange exchange : exchanges) {
+      effort += states.wasCut() ? states.closure().size() : 0;
+      if (effort > MAX_EFFORT_AFTER_CUT) {
+        return states.withoutCandidates();
+      }
       states = states.after(exchange);
     }
     return states;

@@ -196,7 +196,8 @@ public final class WalkTrial {
   private void follow(StepChooser chooser, WalkPlan.Sample sample)
       throws FindingException, DriverException, SpecException {
     while (!walk.isLeftOpen() && mayContinue(sample)) {
-      if (walk.states().size() > TrialContext.MAX_WALK_STATES) {
+      // Where the code makes choices of its own, many states may fit from the very start.
+ if (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES) {
         warnOfShortWalk(
             "over "
                 + TrialContext.MAX_WALK_STATES
