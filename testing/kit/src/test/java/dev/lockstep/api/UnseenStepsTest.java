@@ -3,19 +3,19 @@ package dev.lockstep.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.driver.Setup;
 import dev.lockstep.junit.Calls;
-import org.junit.jupiter.params.provider.CsvSource;
+import dev.lockstep.tlc.Verdict;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import java.util.TreeSet;
-import dev.lockstep.tlc.Verdict;
-import dev.lockstep.driver.Setup;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests drives of code that takes internal steps, ends calls in other ways, or picks its start. */
 @Tag("ci")
@@ -28,7 +28,12 @@ class UnseenStepsTest {
   private static final Design CLOCKED = Design.of("unseen/Clocked.tla");
 
   /** The moments at which a turnstile lets everybody pass. */
-  enum Timing { EAGER, LAZY, NEVER, TOO_EARLY }
+  enum Timing {
+    EAGER,
+    LAZY,
+    NEVER,
+    TOO_EARLY
+  }
 
   static final class Turnstile {
     @Variable final Set<Integer> queue = new TreeSet<>();
@@ -44,7 +49,8 @@ class UnseenStepsTest {
         queue.clear();
       }
       boolean isNew = queue.add(person);
-      if ((timing == Timing.EAGER && queue.size() == 3) || (timing == Timing.TOO_EARLY && queue.size() == 2)) {
+      if ((timing == Timing.EAGER && queue.size() == 3)
+          || (timing == Timing.TOO_EARLY && queue.size() == 2)) {
         queue.clear();
       }
       return isNew;
@@ -67,7 +73,12 @@ class UnseenStepsTest {
   }
 
   /** The faults of an editor. */
-  enum Fault { NONE, HIDES_CONFLICT, DISCARDS_ALL, ALWAYS_DISCARDS }
+  enum Fault {
+    NONE,
+    HIDES_CONFLICT,
+    DISCARDS_ALL,
+    ALWAYS_DISCARDS
+  }
 
   static final class Editor {
     @Variable final Set<Integer> drafts = new TreeSet<>();
@@ -160,7 +171,11 @@ class UnseenStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"EAGER, 8 of 8 states and 13 of 13 steps", "LAZY, 8 of 8 states and 13 of 13 steps", "NEVER, 8 of 8 states and 12 of 13 steps"})
+  @CsvSource({
+    "EAGER, 8 of 8 states and 13 of 13 steps",
+    "LAZY, 8 of 8 states and 13 of 13 steps",
+    "NEVER, 8 of 8 states and 12 of 13 steps"
+  })
   void code_may_take_an_internal_step_early_late_or_never(Timing timing, String coverage) {
     Drive drive = TURNSTILE.strict().driver(() -> new Turnstile(timing)).internal("Pass");
 
@@ -171,7 +186,12 @@ class UnseenStepsTest {
 
   @Test
   void the_hidden_actions_of_a_mapping_are_internal_even_if_they_are_unsupported() {
-    Drive drive = TURNSTILE.withMapping("Turnstile.json").strict().driver(Barrier::new).unsupported("Pass", "the barrier does it");
+    Drive drive =
+        TURNSTILE
+            .withMapping("Turnstile.json")
+            .strict()
+            .driver(Barrier::new)
+            .unsupported("Pass", "the barrier does it");
 
     assertThat(holding(drive.steps(0).run())).contains("13 of 13 steps");
   }
@@ -180,8 +200,10 @@ class UnseenStepsTest {
   void an_internal_step_that_the_spec_forbids_is_found_and_shortened() {
     Drive drive = TURNSTILE.driver(() -> new Turnstile(Timing.TOO_EARLY)).internal("Pass");
 
-    assertThat(violated(drive.run())).containsPattern("replay\\(\"Come\\(.\\)\", \"Come\\(.\\)\"\\)");
-    assertThat(violated(drive.walk())).containsPattern("replay\\(\"Come\\(.\\)\", \"Come\\(.\\)\"\\)");
+    assertThat(violated(drive.run()))
+        .containsPattern("replay\\(\"Come\\(.\\)\", \"Come\\(.\\)\"\\)");
+    assertThat(violated(drive.walk()))
+        .containsPattern("replay\\(\"Come\\(.\\)\", \"Come\\(.\\)\"\\)");
     violated(drive.replay("Come(1); Come(2)"));
   }
 
@@ -190,15 +212,18 @@ class UnseenStepsTest {
   void a_failure_advises_the_internal_steps_that_explain_it(Timing timing, String steps) {
     Drive drive = TURNSTILE.driver(() -> new Turnstile(timing)).unsupported("Pass", "no method");
 
-    assertThat(violated(drive.replay("Come(1); Come(2); Come(3); Come(1)"))).contains("It looks as if the call took further steps: " + steps, ".internal(\"Pass\")");
+    assertThat(violated(drive.replay("Come(1); Come(2); Come(3); Come(1)")))
+        .contains("It looks as if the call took further steps: " + steps, ".internal(\"Pass\")");
   }
 
   @Test
   void a_call_may_end_as_another_action() {
     Drive drive = EDITS.strict().driver(() -> new Editor(Fault.NONE));
 
-    assertThat(violated(drive.unsupported("Discard", "no method").run())).contains("ended as another action", ".mayEndAs(\"Save\", \"Discard\")");
-    assertThat(holding(drive.mayEndAs("Save", "Discard").run())).contains("all 3 actions taken wherever");
+    assertThat(violated(drive.unsupported("Discard", "no method").run()))
+        .contains("ended as another action", ".mayEndAs(\"Save\", \"Discard\")");
+    assertThat(holding(drive.mayEndAs("Save", "Discard").run()))
+        .contains("all 3 actions taken wherever");
     holding(drive.mayEndAs("Save", "Discard").steps(300).walk());
     holding(drive.internal("Discard").run());
   }
@@ -221,14 +246,20 @@ class UnseenStepsTest {
 
   @Test
   void invariants_are_checked_between_the_steps_of_a_call() {
-    Result result = ADDERS.withConfig("AddersBroken.cfg").driver(() -> new Adder(1)).internal("Write", "Unlock").run();
+    Result result =
+        ADDERS
+            .withConfig("AddersBroken.cfg")
+            .driver(() -> new Adder(1))
+            .internal("Write", "Unlock")
+            .run();
 
     assertThat(violated(result)).contains("NeverTwoWhileLocked", "in the internal step Write(");
   }
 
   @Test
   void internal_steps_beyond_the_bounds_explain_an_answer() {
-    Result result = CLOCKED.driver(() -> new Bell(2)).internal("Tick").withoutForbiddenSteps().steps(0).run();
+    Result result =
+        CLOCKED.driver(() -> new Bell(2)).internal("Tick").withoutForbiddenSteps().steps(0).run();
 
     holding(result);
   }
@@ -247,22 +278,28 @@ class UnseenStepsTest {
   void code_that_is_not_told_its_start_may_begin_in_any_initial_state() {
     AtomicInteger instances = new AtomicInteger();
 
-    assertThat(holding(DIAL.drive(() -> new Dial(2, "left")))).contains("3 of 3 states and 4 of 4 steps", "1 other initial state");
+    assertThat(holding(DIAL.drive(() -> new Dial(2, "left"))))
+        .contains("3 of 3 states and 4 of 4 steps", "1 other initial state");
     holding(DIAL.driver(() -> new Dial(2, "left")).steps(200).walk());
     holding(DIAL.drive(() -> new Dial(instances.getAndIncrement() % 2 * 2, "left")));
-    assertThat(violated(DIAL.drive(() -> new Dial(1, "left")))).contains("does not start as the spec does");
-    assertThat(violated(DIAL.drive((Setup setup) -> new Dial(2, "left")))).contains("has to start in the given one");
+    assertThat(violated(DIAL.drive(() -> new Dial(1, "left"))))
+        .contains("does not start as the spec does");
+    assertThat(violated(DIAL.drive((Setup setup) -> new Dial(2, "left"))))
+        .contains("has to start in the given one");
   }
 
   @Test
   void a_view_does_not_hide_a_wrong_value() {
     holding(DIAL.drive((Setup setup) -> new Dial(position(setup), "left")));
-    assertThat(violated(DIAL.drive((Setup setup) -> new Dial(position(setup), "right")))).contains("expected \"left\"");
+    assertThat(violated(DIAL.drive((Setup setup) -> new Dial(position(setup), "right"))))
+        .contains("expected \"left\"");
   }
 
   @Test
   void a_misspelt_declaration_is_an_error() {
-    assertThatThrownBy(() -> TURNSTILE.driver(() -> new Turnstile(Timing.EAGER)).internal("Pas").run()).hasMessageContaining("did you mean Pass?");
+    assertThatThrownBy(
+            () -> TURNSTILE.driver(() -> new Turnstile(Timing.EAGER)).internal("Pas").run())
+        .hasMessageContaining("did you mean Pass?");
   }
 
   private static int position(Setup setup) {

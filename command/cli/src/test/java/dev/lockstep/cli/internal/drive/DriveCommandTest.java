@@ -343,4 +343,40 @@ class DriveCommandTest {
     CommandRun other = CommandRun.of("drive", "--spec", text, "--", "sh", "-c", CORRECT_DRIVER);
     other.assertBadInput().contains("does not end in .tla").doesNotContain("needs --config");
   }
+
+  @Test
+  @Tag("ci")
+  void a_step_that_includes_another_holds_once_that_is_declared() throws Exception {
+    String blinking = CORRECT_DRIVER.replace("on=true; answer true", "answer true");
+    String hello = "\"lockstep-drive\":1";
+    Path mapping = directory.resolve("mapping.json");
+    Files.writeString(
+        mapping, "{\"lockstep-mapping\": 1, \"hidden\": {\"actions\": [\"TurnOff\"], \"max\": 1}}");
+
+    drive(blinking).assertViolated().contains("TurnOn, then TurnOff", "--hidden TurnOff");
+    drive(blinking, "--hidden", "TurnOff", "--strict", "--more-steps", "0")
+        .assertSucceeded()
+        .contains("2 of 2 steps");
+    drive(blinking, "--mapping", mapping.toString(), "--more-steps", "0").assertSucceeded();
+    drive(blinking.replace(hello, hello + ",\"internal\":[\"TurnOff\"]"), "--more-steps", "0")
+        .assertSucceeded();
+  }
+
+  @Test
+  @Tag("ci")
+  void a_refused_step_may_end_as_another_action_once_that_is_declared() {
+    String toggling = CORRECT_DRIVER.replace("then answer false", "then on=false; answer false");
+    String hello = "\"lockstep-drive\":1";
+
+    drive(toggling).assertViolated().contains("--may-end-as TurnOn=TurnOff");
+    drive(toggling, "--may-end-as", "TurnOn=TurnOff", "--strict", "--more-steps", "0")
+        .assertSucceeded()
+        .contains("2 of 2 steps");
+    drive(
+            toggling.replace(hello, hello + ",\"mayEndAs\":{\"TurnOn\":[\"TurnOff\"]}"),
+            "--more-steps",
+            "0")
+        .assertSucceeded();
+    assertThat(drive(toggling, "--may-end-as", "TurnOn").err()).contains("needs ACTION=OTHER");
+  }
 }

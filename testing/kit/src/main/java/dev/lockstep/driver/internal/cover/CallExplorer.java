@@ -54,12 +54,15 @@ final class CallExplorer {
 
   /** A set of possible states, with the shortest known way to it. */
   private static final class Situation {
-    final Deque<ActionCall> untried = new ArrayDeque<>();
+    Deque<ActionCall> untried = new ArrayDeque<>(0);
     @Nullable Situation parent;
     @Nullable ActionCall call;
     int start;
     int depth = Integer.MAX_VALUE;
     int misses;
+
+    /** The hash of the states for which the calls were planned, out of all symmetric ones. */
+    int variant;
   }
 
   private final TrialContext context;
@@ -72,6 +75,10 @@ final class CallExplorer {
   private final Map<List<Long>, Situation> situations = new HashMap<>();
   private final Deque<Situation> open = new ArrayDeque<>();
   private final BitSet starts = new BitSet();
+
+  /** Stands for the symmetric images of situations, which the planned calls do not fit. */
+  private final Situation image = new Situation();
+
   private int nextStart;
   private boolean isIncomplete;
 
@@ -96,7 +103,9 @@ final class CallExplorer {
   boolean hasNext() {
     while (!open.isEmpty()
         && (open.getFirst().untried.isEmpty() || open.getFirst().misses >= MAX_MISSES)) {
-      isIncomplete |= !open.removeFirst().untried.isEmpty();
+      Situation done = open.removeFirst();
+      isIncomplete |= !done.untried.isEmpty();
+      done.untried = new ArrayDeque<>(0);
     }
     return !open.isEmpty() || nextStart < startsToTry();
   }
@@ -172,7 +181,8 @@ final class CallExplorer {
   void finish(int initialStates) {
     if (context.choosesStart() && !starts.isEmpty()) {
       covered.countFrom(starts);
-      summary.unusedStarts = (long) initialStates - covered.counted.get(0, initialStates).cardinality();
+      summary.unusedStarts =
+          (long) initialStates - covered.counted.get(0, initialStates).cardinality();
     }
     if (isIncomplete) {
       summary.warnings.add(
@@ -219,6 +229,9 @@ final class CallExplorer {
         || states.stream().allMatch(state -> index.number(state) == GraphIndex.NONE)) {
       return null;
     }
+    if (image.equals(from)) {
+      return image;
+    }
     if (from == null) {
       walk.initialStates().stream()
           .mapToInt(index::number)
@@ -237,6 +250,9 @@ final class CallExplorer {
       situation = new Situation();
       situations.put(key, situation);
       open.add(situation);
+      situation.variant = Set.copyOf(states).hashCode();
+    } else if (index.isSymmetric() && situation.variant != Set.copyOf(states).hashCode()) {
+      return image;
     }
     int depth = from == null ? 0 : from.depth + 1;
     if (depth < situation.depth) {

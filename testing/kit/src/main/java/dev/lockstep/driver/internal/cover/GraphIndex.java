@@ -44,6 +44,10 @@ final class GraphIndex {
     }
   }
 
+  boolean isSymmetric() {
+    return isSymmetric;
+  }
+
   int number(ModelState state) {
     return Math.max(NONE, numbers.find(state.fingerprint()));
   }

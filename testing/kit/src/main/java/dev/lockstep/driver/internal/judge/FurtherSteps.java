@@ -46,7 +46,7 @@ public final class FurtherSteps {
   static Finding explain(TrialContext context, Finding finding, Notation notation) {
     boolean isAboutState =
         finding.kind() == Kind.OTHER_STATE
-            || finding.kind() == Kind.FORBIDDEN
+            || (finding.kind() == Kind.FORBIDDEN && finding.expected().isEmpty())
             || finding.kind() == Kind.CHANGED_BY_REFUSAL;
     try {
       return isAboutState

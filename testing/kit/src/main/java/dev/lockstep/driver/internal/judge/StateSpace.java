@@ -11,7 +11,6 @@ import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -164,6 +163,8 @@ public final class StateSpace {
   ModelState target(ModelState source, Transition step) throws SpecException {
     if (step.target == null) {
       step.target = intern(step.reached);
+      // Many steps have the same target, of which the cache should keep one copy.
+      step.reached = step.target.unbounded;
       if (staysInside(source, step)) {
         markInside(step.target);
       }
@@ -173,12 +174,9 @@ public final class StateSpace {
 
   /** Returns whether a step begins and ends within the bounds of the model. */
   boolean staysInside(ModelState source, Transition step) throws SpecException {
-    if (step.staysInside == null) {
-      step.staysInside =
-          step.isOfModel
-              && bounded.withinConstraints(
-                  source.bounded(),
-                  isOneSpec ? step.reached : bounded.state(step.reached.values()));
+    if (step.unchecked != null) {
+      step.staysInside = bounded.withinConstraints(source.bounded(), step.unchecked);
+      step.unchecked = null;
     }
     return step.staysInside;
   }
@@ -224,21 +222,37 @@ public final class StateSpace {
 
   private List<Transition> compute(ModelState state, ActionFilter filter) throws SpecException {
     List<Transition> steps = new ArrayList<>();
-    Set<List<Object>> ofModel = new HashSet<>();
+    Map<List<Object>, SpecStep> ofModel = new LinkedHashMap<>();
     if (!isOneSpec && state.isInside) {
       for (SpecStep step : bounded.successors(state.bounded(), filter)) {
-        SpecState target = withoutBounds(step.target());
-        ofModel.add(List.of(step.action(), target));
-        steps.add(new Transition(step.action(), target, /* isOfModel= */ true));
+        ofModel.put(identity(step, state.bounded(), bounded), step);
       }
     }
     for (SpecStep step : unbounded.successors(state.unbounded, filter)) {
       aliases.record(step);
-      if (ofModel.isEmpty() || !ofModel.contains(List.of(step.action(), step.target()))) {
-        steps.add(new Transition(step.action(), step.target(), isOneSpec && state.isInside));
-      }
+      SpecStep same =
+          isOneSpec && state.isInside
+              ? step
+              : ofModel.isEmpty()
+                  ? null
+                  : ofModel.remove(identity(step, state.unbounded, unbounded));
+      steps.add(new Transition(step.action(), step.target(), same == null ? null : same.target()));
+    }
+    // The module with the bounds may also add steps.
+    for (SpecStep step : ofModel.values()) {
+      steps.add(new Transition(step.action(), withoutBounds(step.target()), step.target()));
     }
     return steps;
+  }
+
+  /** Returns a key for a step that is the same in both specs, and cheaper than its values. */
+  private static List<Object> identity(SpecStep step, SpecState source, Spec spec) {
+    long[] fingerprints = step.target().fingerprints(source);
+    Map<String, Long> byName = new HashMap<>();
+    for (int i = 0; i < fingerprints.length; i++) {
+      byName.put(spec.variables().get(i), fingerprints[i]);
+    }
+    return List.of(step.action(), byName);
   }
 
   private SpecState withoutBounds(SpecState state) {

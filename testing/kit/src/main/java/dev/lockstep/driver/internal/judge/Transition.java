@@ -10,20 +10,25 @@ final class Transition {
   final ActionCall call;
 
   /** The target, as a state of the spec without bounds. */
-  final SpecState reached;
+  SpecState reached;
+
+  /** The target, as a state of the spec with bounds, until the bounds have been checked. */
+  @Nullable SpecState unchecked;
 
   /** Whether the step leaves a state inside the bounds, and the model's own Next has it. */
   final boolean isOfModel;
 
   @Nullable ModelState target;
-  @Nullable Boolean staysInside;
+  boolean staysInside;
 
   /** Whether the step is known to satisfy the configuration's conditions. */
   boolean isSound;
 
-  Transition(ActionCall call, SpecState reached, boolean isOfModel) {
+  /** Creates a step, whose target {@code inModel} is null unless it is a step of the model. */
+  Transition(ActionCall call, SpecState reached, @Nullable SpecState inModel) {
     this.call = call;
     this.reached = reached;
-    this.isOfModel = isOfModel;
+    this.unchecked = inModel;
+    this.isOfModel = inModel != null;
   }
 }

@@ -34,6 +34,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that is shared by all walks (runs of the code along a path) of a drive. It answers the
@@ -75,6 +76,7 @@ public final class TrialContext {
   private final SortedMap<String, Long> leftOut = new TreeMap<>();
   private Optional<String> falseBeyondBounds = Optional.empty();
   private Optional<String> undecided = Optional.empty();
+  private Map.@Nullable Entry<List<Object>, PossibleStates> lastStart;
 
   /**
    * Returns the context for a graph.
@@ -158,8 +160,22 @@ public final class TrialContext {
     return untoldStarts.isEmpty() ? List.of(start) : untoldStarts;
   }
 
+  /**
+   * Returns the states that fit the first observation, which most paths share with the last one.
+   */
+  PossibleStates statesAtStart(ModelState given, SortedMap<Place, LoggedValue> observed)
+      throws SpecException {
+    List<Object> key = untoldStarts.isEmpty() ? List.of(observed, given) : List.of(observed);
+    if (lastStart == null || !lastStart.getKey().equals(key)) {
+      lastStart =
+          Map.entry(
+              key, PossibleStates.atStart(this, usualScope(), possibleStarts(given), observed));
+    }
+    return lastStart.getValue();
+  }
+
   /** Returns the extent of the search that follows each answer. */
-  PossibleStates.Scope usualScope() {
+  private PossibleStates.Scope usualScope() {
     return new PossibleStates.Scope(
         !space.keepsToBounds(),
         graph.isPresent()

@@ -186,7 +186,7 @@ public final class TrialWalk {
     }
     firstObserved = answer.state();
     context.recordObserved(firstObserved.keySet());
-    PossibleStates first = atStart(context.usualScope());
+    PossibleStates first = context.statesAtStart(given, firstObserved);
     possible = first;
     if (!first.hasSoundState()) {
       PossibleStates wide = first.isComplete() ? first : atStart(context.widestScope());
@@ -272,8 +272,8 @@ public final class TrialWalk {
         if (!context.mayTake(call, context.allowed(state))) {
           context.recordUndecided(
               ("%s, but whether the spec allows this call depends on internal steps that the code"
-                   + " may not have taken. Let the method refuse the step instead of setting"
-                   + " onlyIfAllowed, or show more variables")
+                      + " may not have taken. Let the method refuse the step instead of setting"
+                      + " onlyIfAllowed, or show more variables")
                   .formatted(failure.getMessage()));
           leftOpen = true;
           return StepOutcome.LEFT_OPEN;

@@ -124,7 +124,8 @@ final class WalkShrinker {
     try {
       walk.start();
       for (Attempt attempt : candidate) {
-        if (walk.isLeftOpen() || (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES)) {
+        if (walk.isLeftOpen()
+            || (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES)) {
           return false;
         }
         Set<ActionCall> allowed = walk.possibleCalls();

@@ -197,7 +197,7 @@ public final class WalkTrial {
       throws FindingException, DriverException, SpecException {
     while (!walk.isLeftOpen() && mayContinue(sample)) {
       // Where the code makes choices of its own, many states may fit from the very start.
- if (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES) {
+      if (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES) {
         warnOfShortWalk(
             "over "
                 + TrialContext.MAX_WALK_STATES
