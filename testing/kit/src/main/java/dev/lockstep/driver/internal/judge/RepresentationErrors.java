@@ -112,7 +112,10 @@ final class RepresentationErrors {
                               new ValuePattern.Is(shown.getValue()), shown.getKey(), state))) {
         Difference first = differences.getFirst();
         throw new DriverException(
-            message.formatted(first.place(), first.logged(), first.spec()), "");
+            message.formatted(first.place(), first.logged(), first.spec())
+                + ". "
+                + TolerantComparison.MAY_BE_A_FAULT,
+            "");
       }
     }
   }

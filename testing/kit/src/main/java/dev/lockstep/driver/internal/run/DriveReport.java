@@ -129,8 +129,11 @@ final class DriveReport {
   private static Mark mark(Spec spec, SpecLayout layout, Finding finding) {
     Mark mark =
         new Mark(Mark.Kind.VIOLATION, finding.kind().sentence(), sentence(finding))
-            .text(finding.message())
-            .listing(String.join("\n", finding.details()));
+            .text(finding.message());
+    String details = String.join("\n", finding.details());
+    if (finding.differences().isEmpty()) {
+      mark.listing(details);
+    }
     finding.falseConjunct().ifPresent(mark::guard);
     if (finding.differences().isEmpty()) {
       SpecState before = spec.state(finding.run().getLast().state());
@@ -139,6 +142,7 @@ final class DriveReport {
       addDifferences(mark, "before the step", "code after the step", changes);
     } else {
       addDifferences(mark, "spec", "code", finding.differences());
+      mark.listing(details);
     }
     if (finding.outcomes().size() > 1) {
       mark.text(
