@@ -93,7 +93,7 @@ class MainChecks {
   void a_log_of_the_catalog_has_a_report() throws IOException {
     Result result =
         Design.ofCatalog("two-phase-commit")
-            .validate(log("TwoPhaseCommit", "{\"action\":\"TMCommit\"}"));
+            .validate(log("TwoPhaseCommit", "\"RM\":[\"a\"]", "{\"action\":\"TMCommit\"}"));
 
     result.assertViolated();
     assertThat(result.report().orElseThrow()).isNotEmptyFile();
@@ -110,7 +110,7 @@ class MainChecks {
   @Test
   void logs_have_their_limits() throws IOException {
     Path deep =
-        log("Dial", "{\"action\":\"Turn\",\"args\":" + "[".repeat(300) + "]".repeat(300) + "}");
+        log("Dial", "", "{\"action\":\"Turn\",\"args\":" + "[".repeat(300) + "]".repeat(300) + "}");
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> dial.validate(deep))
@@ -145,8 +145,14 @@ class MainChecks {
             + "}");
   }
 
-  private static Path log(String spec, String event) throws IOException {
-    return file("{\"lockstep-trace\":1,\"spec\":\"" + spec + "\"}\n" + event);
+  private static Path log(String spec, String constants, String event) throws IOException {
+    return file(
+        "{\"lockstep-trace\":1,\"spec\":\""
+            + spec
+            + "\",\"constants\":{"
+            + constants
+            + "}}\n"
+            + event);
   }
 
   private static Path file(String lines) throws IOException {
