@@ -84,11 +84,15 @@ public final class Call {
     return tookEffect;
   }
 
-  /** Runs {@code body} and ends the call. If the body throws, the outcome is {@link #unknown}. */
+  /**
+   * Runs {@code body} and ends the call. If the body throws, the outcome is {@link #unknown}, and
+   * the log {@linkplain TraceLog#firstCallFailure keeps} the first such exception.
+   */
   public void run(Runnable body) {
     try {
       body.run();
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
+      event.recordCallFailure(e);
       try {
         unknown();
       } catch (RuntimeException unrecorded) {

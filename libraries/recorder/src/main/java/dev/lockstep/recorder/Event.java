@@ -213,6 +213,13 @@ public final class Event {
     return isInvalid ? node.receive(receivedStamp).send() : node.record(this);
   }
 
+  /** Tells the log that the call which this event describes has thrown an exception. */
+  void recordCallFailure(Throwable failure) {
+    if (node != null) {
+      node.log().recordCallFailure(failure);
+    }
+  }
+
   /** Writes a line of the call that this event describes. */
   void recordCall(LineEncoder.CallLine kind, long id) {
     if (node == null) {

@@ -9,12 +9,14 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,8 @@ public final class TraceLog implements Closeable, Flushable {
   private final Map<String, Stamp> earlier;
   private final LogValues values;
   private final AtomicLong lastCallId;
+
+  private final AtomicReference<@Nullable Throwable> callFailure = new AtomicReference<>();
 
   /** The names of the enum constants that a written line has declared. */
   private final Set<String> declaredEnums = ConcurrentHashMap.newKeySet();
@@ -179,6 +183,15 @@ public final class TraceLog implements Closeable, Flushable {
    */
   public boolean isOn() {
     return output != null && !hasEnded();
+  }
+
+  /** Returns the first exception or error that a body of {@link Call#run} has thrown. */
+  public Optional<Throwable> firstCallFailure() {
+    return Optional.ofNullable(callFailure.get());
+  }
+
+  void recordCallFailure(Throwable failure) {
+    callFailure.compareAndSet(null, failure);
   }
 
   /** Passes the buffered lines to the operating system. */

@@ -5,15 +5,15 @@ import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ParameterValues;
+import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.ActionCall;
-import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -64,7 +64,7 @@ final class ActionBinding {
    *
    * @param mayBeRefusal whether it returned null, for which only the whole driver names a value
    */
-  record Outputs(List<LoggedValue> values, boolean mayBeRefusal) {
+  record Outputs(List<ShownValue> values, boolean mayBeRefusal) {
     static final Outputs NONE = new Outputs(List.of(), false);
   }
 
@@ -158,7 +158,7 @@ final class ActionBinding {
           ? Optional.empty()
           : Optional.of(
               new Outputs(
-                  split(values.convert(result)),
+                  split(values.show(result)),
                   declared.absent().isEmpty() && values.isEmpty(result)));
     } catch (IllegalArgumentException e) {
       throw new AdapterException(
@@ -166,15 +166,17 @@ final class ActionBinding {
     }
   }
 
-  private List<LoggedValue> split(LoggedValue result) {
+  private List<ShownValue> split(ShownValue result) {
     if (outputs.size() == 1) {
       return List.of(result);
     }
-    if (result instanceof LoggedValue.Fields fields
-        && fields.values().keySet().containsAll(outputs)) {
-      return outputs.stream().map(Map.copyOf(fields.values())::get).toList();
+    if (!ValueParts.byKeyText(result.value()).keySet().containsAll(outputs)) {
+      throw new IllegalArgumentException(
+          result.logged() + " is not a record with the fields " + outputs);
     }
-    throw new IllegalArgumentException(result + " is not a record with the fields " + outputs);
+    return outputs.stream()
+        .map(field -> result.map(whole -> ValueParts.at(whole, List.of(field)).orElseThrow()))
+        .toList();
   }
 
   private List<TlaValue> inputs(List<?> arguments) {

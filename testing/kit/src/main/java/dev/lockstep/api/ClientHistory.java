@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,11 @@ import org.jspecify.annotations.Nullable;
  * Integer head = history.call("dequeue", null, queue::poll);
  * }</pre>
  *
- * <p>An operation that throws may take effect at any later time, or never. Values have the types
- * that a log accepts, and an enum constant is recorded in the spec's spelling, or else as its name.
- * Any other value causes an {@link IllegalArgumentException}, and the history then never holds. An
- * operation after the check causes an {@link IllegalStateException}. This class is thread-safe.
+ * <p>An operation that throws may take effect at any later time, or never, and causes a warning.
+ * Values have the types that a log accepts, and an enum constant is recorded in the spec's
+ * spelling, or else as its name. Any other value causes an {@link IllegalArgumentException}, and
+ * the history then never holds. An operation after the check causes an {@link
+ * IllegalStateException}. This class is thread-safe.
  */
 public final class ClientHistory {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -39,6 +41,7 @@ public final class ClientHistory {
   private int nextClient;
   private boolean hasResponse;
   private volatile @Nullable String loss;
+  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
   /**
    * Creates a history. If it is traced, its events also appear in the interleaving of a schedule.
@@ -63,6 +66,7 @@ public final class ClientHistory {
       add("ok", operation, null, copy(result));
       return result;
     } catch (Throwable e) {
+      failure.compareAndSet(null, e);
       add("info", operation, null, null);
       throw e;
     }
@@ -124,6 +128,11 @@ public final class ClientHistory {
   synchronized Optional<String> defect() {
     return Optional.ofNullable(
         loss != null || hasResponse ? loss : "no operation has returned, so nothing was checked");
+  }
+
+  /** Returns the first exception that an operation has thrown. */
+  Optional<Throwable> firstFailure() {
+    return Optional.ofNullable(failure.get());
   }
 
   synchronized void closeAndWrite(Writer out) throws IOException {

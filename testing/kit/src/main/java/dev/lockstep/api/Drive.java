@@ -308,6 +308,10 @@ public final class Drive {
               // Without annotations, the user has not chosen to leave the state or a read
               // unchecked.
               boolean mustCompare = driver.bindsByName() && !verb.equals("replay");
+              if (mustCompare && result.assessment().hasReason(DriveCode.NOTHING_SHOWN)) {
+                throw new IllegalArgumentException(
+                    result.assessment().reason().orElseThrow().text() + ". " + DriverClass.ADVICE);
+              }
               for (var gap : result.assessment().warnings()) {
                 if (mustCompare
                     && (gap.is(DriveCode.VACUOUS) || gap.is(DriveCode.UNCONFIRMED_READ))) {

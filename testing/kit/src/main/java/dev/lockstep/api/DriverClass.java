@@ -2,6 +2,7 @@ package dev.lockstep.api;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.driver.internal.AdapterException;
+import dev.lockstep.driver.internal.ClosedPackages;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.junit.Calls;
@@ -67,9 +68,12 @@ final class DriverClass {
     for (AccessibleObject member : members) {
       if (member instanceof Field field
           && field.getType() == Calls.class
-          && !Modifier.isStatic(field.getModifiers())
-          && field.trySetAccessible()) {
-        callsFields.add(field);
+          && !Modifier.isStatic(field.getModifiers())) {
+        if (field.trySetAccessible()) {
+          callsFields.add(field);
+        } else {
+          problems.add(DriverMethod.describe(field) + ": " + ClosedPackages.advice(field));
+        }
       }
       if (!(byName || isAnnotated(member))
           || (member instanceof Method method && isHidden(method, overridden))) {
@@ -80,6 +84,15 @@ final class DriverClass {
           bind(member);
         } else if (member.trySetAccessible()) {
           bindByName((Member) member, unsupported);
+        } else if (member instanceof Field field && !Modifier.isStatic(field.getModifiers())) {
+          // Subclasses come first, so a field of theirs has already taken the variable.
+          boolean isNeeded =
+              ObservedValues.named(field.getName(), spec.variables())
+                  .filter(name -> !variables.containsKey(name))
+                  .isPresent();
+          if (isNeeded) {
+            throw new IllegalArgumentException(ClosedPackages.advice(field));
+          }
         }
       } catch (IllegalArgumentException e) {
         problems.add(DriverMethod.describe((Member) member) + ": " + e.getMessage());
@@ -123,8 +136,10 @@ final class DriverClass {
   }
 
   private void bind(AccessibleObject element) {
-    Design.require(element.trySetAccessible(), "its module must open the package to Lockstep");
     Member member = (Member) element;
+    if (!element.trySetAccessible()) {
+      throw new IllegalArgumentException(ClosedPackages.advice(member));
+    }
     Variable variable = element.getAnnotation(Variable.class);
     if (variable != null) {
       String name = find("variable", variable.value(), member, spec.variables());

@@ -1,10 +1,12 @@
 package dev.lockstep.api;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.design.internal.Cached;
 import dev.lockstep.design.internal.Definition;
 import dev.lockstep.design.internal.Failures;
 import dev.lockstep.design.internal.LogChecker;
 import dev.lockstep.design.internal.LogTemplate;
+import dev.lockstep.history.internal.check.HistoryCode;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.history.linearizability.Budget;
@@ -103,6 +105,14 @@ public final class HistoryCheck {
   @Override
   public String toString() {
     return title;
+  }
+
+  /** Returns a check whose results have a warning about an operation that has thrown. */
+  HistoryCheck withThrownException(String exception) {
+    Diagnostic warning =
+        HistoryCode.THROWN_EXCEPTION.with(
+            "an operation threw " + exception + ", and was accepted with or without an effect");
+    return new HistoryCheck(title, logs, () -> request.call().warning(warning));
   }
 
   @Nullable LogTemplate template() {

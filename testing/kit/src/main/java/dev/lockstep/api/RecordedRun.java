@@ -136,14 +136,21 @@ final class RecordedRun {
       log.close();
       String text = Objects.requireNonNull(buffer).toString(UTF_8);
       return new Transcript(
-          /* isHistory= */ false, text, text.indexOf('\n') == text.length() - 1 ? NO_STEP : null);
+          /* isHistory= */ false,
+          text,
+          text.indexOf('\n') == text.length() - 1 ? NO_STEP : null,
+          /* failure= */ null);
     }
     if (history == null) {
       return null;
     }
     var text = new StringWriter();
     history.closeAndWrite(text);
-    return new Transcript(/* isHistory= */ true, text.toString(), history.defect().orElse(null));
+    return new Transcript(
+        /* isHistory= */ true,
+        text.toString(),
+        history.defect().orElse(null),
+        history.firstFailure().map(Throwable::toString).orElse(null));
   }
 
   /**
@@ -163,7 +170,9 @@ final class RecordedRun {
               if (transcript.defect() != null) {
                 return incomplete(transcript.defect());
               }
-              return transcript.isHistory() ? checkHistory(withReport) : checkLog(withReport);
+              return transcript.isHistory()
+                  ? checkHistory(transcript.failure(), withReport)
+                  : checkLog(withReport);
             });
     file = withReport ? null : file;
     return result;
@@ -193,15 +202,25 @@ final class RecordedRun {
   private Result checkOwnRun() throws IOException {
     if (log != null) {
       log.close();
-      return Files.size(file()) == headerBytes
-          ? incomplete(NO_STEP)
-          : checkLog(/* withReport= */ true);
+      Result result =
+          Files.size(file()) == headerBytes
+              ? incomplete(NO_STEP)
+              : checkLog(/* withReport= */ true);
+      // The log says only that the outcome of the call is unknown.
+      return log.firstCallFailure()
+          .map(thrown -> result.withNote("A recorded call threw " + thrown).withCause(thrown))
+          .orElse(result);
     }
     try (Writer out = Files.newBufferedWriter(file())) {
       history().closeAndWrite(out);
     }
     Optional<String> defect = history().defect();
-    return defect.isPresent() ? incomplete(defect.get()) : checkHistory(/* withReport= */ true);
+    Optional<Throwable> thrown = history().firstFailure();
+    Result result =
+        defect.isPresent()
+            ? incomplete(defect.get())
+            : checkHistory(thrown.map(Throwable::toString).orElse(null), /* withReport= */ true);
+    return result.withCause(thrown.orElse(null));
   }
 
   private Result checkLog(boolean withReport) throws IOException {
@@ -220,8 +239,9 @@ final class RecordedRun {
             });
   }
 
-  private Result checkHistory(boolean withReport) throws IOException {
-    return withReport ? histories.check(file()) : Result.of(histories.run(file()).assessment(), "");
+  private Result checkHistory(@Nullable String thrown, boolean withReport) throws IOException {
+    HistoryCheck check = thrown == null ? histories : histories.withThrownException(thrown);
+    return withReport ? check.check(file()) : Result.of(check.run(file()).assessment(), "");
   }
 
   private Result incomplete(String reason) {

@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * The log or the history of one schedule, on its way from the scheduler's JVM to its check.
  *
  * @param defect the reason why it cannot hold, or null
+ * @param failure the first exception that an operation of a history has thrown, or null
  */
-record Transcript(boolean isHistory, String text, @Nullable String defect) implements Serializable {
+record Transcript(boolean isHistory, String text, @Nullable String defect, @Nullable String failure)
+    implements Serializable {
   /** Keeps a log in memory, and shows each of its events in the interleaving. */
   static final class LogBuffer extends ByteArrayOutputStream {
     private int noted;

@@ -6,8 +6,10 @@ import dev.lockstep.driver.Driver;
 import dev.lockstep.driver.Setup;
 import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.AdapterException;
+import dev.lockstep.driver.internal.ClosedExecutorException;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.ObservedValues;
+import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.junit.Calls;
 import dev.lockstep.tlc.ActionCall;
@@ -101,7 +103,7 @@ final class TypedDriver implements Driver, TypedSteps {
   public Map<String, ?> observe() throws Exception {
     Object driver = Objects.requireNonNull(instance);
     forEachCalls(driver, Calls::settle);
-    Map<String, TlaValue> state = new HashMap<>();
+    Map<String, ShownValue> state = new HashMap<>();
     for (Map.Entry<String, VariableBinding> variable : members().variables.entrySet()) {
       state.put(variable.getKey(), variable.getValue().read(driver, isInitial));
     }
@@ -121,6 +123,11 @@ final class TypedDriver implements Driver, TypedSteps {
 
   @Override
   public List<LoggedValue> returned() {
+    return results().stream().map(ShownValue::logged).toList();
+  }
+
+  @Override
+  public List<ShownValue> results() {
     return returned.values();
   }
 
@@ -143,25 +150,46 @@ final class TypedDriver implements Driver, TypedSteps {
   }
 
   @Override
-  public void close() {
+  @SuppressWarnings("try") // Both resources are only there to be closed.
+  public void endPath() throws Exception {
     Object old = instance;
     instance = null;
-    try {
-      // End the waiting calls first, because the code's own close method may wait for them.
-      if (old != null && classes.containsKey(old.getClass())) {
-        forEachCalls(old, Calls::close);
+    if (old == null) {
+      return;
+    }
+    AutoCloseable calls = () -> forEachCalls(old, Calls::close);
+    // The calls end first, because the code's own close method may wait for them. They are closed
+    // again afterwards, because that method may wake some.
+    AutoCloseable resource = old instanceof AutoCloseable own ? own : () -> {};
+    try (calls;
+        resource) {
+      calls.close();
+    } catch (Exception e) {
+      if (!ClosedExecutorException.hasCaused(e)) {
+        throw e;
       }
-      if (old instanceof AutoCloseable resource) {
-        resource.close();
-      }
-    } catch (Exception | AssertionError e) {
-      // An exception from here would be blamed on the next path.
-      warnings = List.of(DriveCode.UNCLOSED_DRIVER.with("closing the driver threw " + e));
+      warnAboutClosing(e);
     }
   }
 
+  /** Closes the object of a path that has failed or was abandoned. */
+  @Override
+  public void close() {
+    try {
+      endPath();
+    } catch (Exception | AssertionError e) {
+      // An exception from here would be blamed on the next path.
+      warnAboutClosing(e);
+    }
+  }
+
+  private void warnAboutClosing(Throwable failure) {
+    warnings = List.of(DriveCode.UNCLOSED_DRIVER.with("closing the driver threw " + failure));
+  }
+
   private void forEachCalls(Object driver, Consumer<Calls> action) throws IllegalAccessException {
-    for (Field field : members().callsFields) {
+    DriverClass type = classes.get(driver.getClass());
+    for (Field field : type == null ? List.<Field>of() : type.callsFields) {
       if (field.get(driver) instanceof Calls calls) {
         action.accept(calls);
       }

@@ -4,6 +4,7 @@ import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ParameterValues;
 import dev.lockstep.driver.internal.PlainValues;
+import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -98,7 +99,7 @@ final class VariableBinding {
 
   /** Rejects a field whose first value shows that it only shares the variable's name. */
   void checkKind(Object driver, TlaValue start) throws Exception {
-    TlaValue shown = read(driver, /* isInitial= */ false);
+    TlaValue shown = read(driver, /* isInitial= */ false).value();
     if (ValueParts.isCompound(shown) != ValueParts.isCompound(start)
         || shown instanceof TlaValue.Bool != start instanceof TlaValue.Bool
         || shown instanceof TlaValue.Int != start instanceof TlaValue.Int) {
@@ -108,16 +109,16 @@ final class VariableBinding {
     }
   }
 
-  TlaValue read(Object driver, boolean isInitial) throws Exception {
+  ShownValue read(Object driver, boolean isInitial) throws Exception {
     Object value =
         method == null ? ((Field) member).get(driver) : read(driver, method, List.of(), domain);
     try {
       if (isInitial && !hasOwnAbsent && domain.isEmpty()) {
         requireKeys(value, initial);
       }
-      TlaValue shown =
-          values.encodeExactly(fillsMaps && domain.isEmpty() ? filled(value, initial) : value);
-      return hasIndexZero ? fromZero(shown, initial) : shown;
+      ShownValue shown =
+          values.show(fillsMaps && domain.isEmpty() ? filled(value, initial) : value);
+      return hasIndexZero ? shown.map(form -> fromZero(form, initial)) : shown;
     } catch (IllegalArgumentException e) {
       throw new AdapterException(
           DriverMethod.describe(member)

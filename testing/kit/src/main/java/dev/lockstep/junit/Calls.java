@@ -1,5 +1,8 @@
 package dev.lockstep.junit;
 
+import dev.lockstep.driver.internal.ClosedExecutorException;
+import dev.lockstep.driver.internal.TaskFailure;
+import dev.lockstep.driver.internal.UnreadFailures;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Future.State;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,11 @@ import org.jspecify.annotations.Nullable;
  * <p>This class waits only for the threads of {@link #start}, {@link #run} and {@link #executor}.
  * Threads that the code starts itself, such as those of a pool, may still be running when a method
  * returns. The driver must wait for such threads before it observes the code.
+ *
+ * <p>An exception of a call or a task is never lost. It is <i>read</i> by {@link #failed}, {@link
+ * #result} or the task's future. These exceptions fail a step or a path: one of a task that has no
+ * future, an unread unchecked one of a call that is forgotten, and an unread {@link Error}. Any
+ * other makes a drive inconclusive, unless it is read on some path.
  *
  * <p>This class is not thread-safe. Like a {@link dev.lockstep.driver.Driver}, it is used by one
  * thread at a time. Create a new instance for each path (sequence of steps) that the driver runs,
@@ -67,11 +74,25 @@ public final class Calls implements AutoCloseable {
    */
   private static final Duration MONITOR_HANDOVER_TIME = Duration.ofMillis(20);
 
-  private final Map<String, Future<?>> calls = new LinkedHashMap<>();
+  private static final String HOW_TO_READ =
+      ". If this is expected, read it with Calls.failed or Calls.result";
+
+  /** How long {@link #close} waits for threads that stay busy. */
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
+  private final Map<String, WatchedTask<?>> calls = new LinkedHashMap<>();
   private final Map<String, ExecutorService> callers = new HashMap<>();
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final Queue<VirtualScheduler.Timer<?>> timers = new ConcurrentLinkedQueue<>();
-  private final Queue<Throwable> uncaught = new ConcurrentLinkedQueue<>();
+
+  /** The calls that were forgotten, until they have ended. */
+  private final Queue<WatchedTask<?>> forgotten = new ConcurrentLinkedQueue<>();
+
+  /** The failures of tasks that have no future, until {@link #settle} throws them. */
+  private final Queue<TaskFailure> uncaught = new ConcurrentLinkedQueue<>();
+
+  private final Queue<TaskFailure> failures = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable UnreadFailures drive = UnreadFailures.current();
   private volatile boolean isClosed;
   private volatile boolean hasScheduler;
   private volatile Instant now = Instant.EPOCH;
@@ -85,7 +106,10 @@ public final class Calls implements AutoCloseable {
    */
   public void start(String name, Callable<?> call) {
     forget(name);
-    calls.put(name, callers.computeIfAbsent(name, any -> newCallerExecutor()).submit(call));
+    joinDrive();
+    WatchedTask<?> task = new WatchedTask<>("the call " + name, call, this::record);
+    callers.computeIfAbsent(name, any -> newCallerExecutor()).execute(task);
+    calls.put(name, task);
   }
 
   /** Starts a call that returns nothing. */
@@ -113,7 +137,10 @@ public final class Calls implements AutoCloseable {
 
   /** Forgets the call with this name, if there is one. The call is not cancelled. */
   public void forget(String name) {
-    calls.remove(name);
+    WatchedTask<?> call = calls.remove(name);
+    if (call != null) {
+      forgotten.add(call);
+    }
   }
 
   /** Returns the names of the calls that are blocked, in the order in which they started. */
@@ -131,7 +158,9 @@ public final class Calls implements AutoCloseable {
    * started.
    */
   public List<String> failed() {
-    return namesInState(State.FAILED);
+    List<String> names = namesInState(State.FAILED);
+    names.forEach(name -> call(name).markRead());
+    return names;
   }
 
   /**
@@ -164,7 +193,8 @@ public final class Calls implements AutoCloseable {
    */
   public ScheduledExecutorService scheduler() {
     hasScheduler = true;
-    return new VirtualScheduler(this::startTask, () -> now, timers);
+    joinDrive();
+    return new VirtualScheduler(this::startTask, () -> now, timers, this::record);
   }
 
   /**
@@ -183,16 +213,60 @@ public final class Calls implements AutoCloseable {
   /**
    * Waits until no thread of this instance can make progress.
    *
-   * @throws IllegalStateException if a task of an executor has ended with an uncaught exception, or
-   *     if the caller is interrupted while a thread is busy
+   * @throws IllegalStateException if a task of an executor has ended with an uncaught exception, if
+   *     a forgotten call has ended with an unchecked exception that nobody has read, or if the
+   *     caller is interrupted while a thread is busy
    */
   public void settle() {
     awaitQuiet();
     fireTimersUntil(now);
-    Throwable failure = uncaught.poll();
+    joinDrive();
+    TaskFailure failure = uncaught.poll();
     if (failure != null) {
-      throw new IllegalStateException("a task of the executor failed: " + failure, failure);
+      throw report(failure, "");
     }
+    for (Iterator<WatchedTask<?>> each = forgotten.iterator(); each.hasNext(); ) {
+      WatchedTask<?> call = each.next();
+      if (call.isDone()) {
+        each.remove();
+        TaskFailure lost = call.failure();
+        if (lost != null && !lost.isRead() && !lost.isDeclared() && !isClosed) {
+          throw report(lost, HOW_TO_READ);
+        }
+      }
+    }
+  }
+
+  /** Lets the drive that is calling the driver see the failures, wherever this object is kept. */
+  private void joinDrive() {
+    if (drive == null) {
+      drive = UnreadFailures.current();
+    }
+  }
+
+  /** Records a failure and returns true, unless {@link #close} has caused it. */
+  private boolean record(TaskFailure failure) {
+    if (isClosed && failure.isResponseToInterruption()) {
+      return false;
+    }
+    failures.add(failure);
+    UnreadFailures collection = drive;
+    if (collection != null) {
+      collection.add(failure);
+    }
+    return true;
+  }
+
+  private void recordUncaught(Throwable exception) {
+    TaskFailure failure = new TaskFailure("a task of the executor", exception);
+    if (record(failure)) {
+      uncaught.add(failure);
+    }
+  }
+
+  private static IllegalStateException report(TaskFailure failure, String advice) {
+    failure.markRead();
+    return new IllegalStateException(failure + advice, failure.exception());
   }
 
   private void fireTimersUntil(Instant end) {
@@ -210,11 +284,11 @@ public final class Calls implements AutoCloseable {
 
   private void startTask(Runnable task) {
     if (isClosed) {
-      throw new RejectedExecutionException("the calls have been closed");
+      throw new ClosedExecutorException();
     }
     Thread thread =
         Thread.ofVirtual()
-            .uncaughtExceptionHandler((failed, failure) -> uncaught.add(failure))
+            .uncaughtExceptionHandler((failed, failure) -> recordUncaught(failure))
             .unstarted(task);
     threads.add(thread);
     thread.start();
@@ -236,9 +310,13 @@ public final class Calls implements AutoCloseable {
   }
 
   private void awaitQuiet() {
+    awaitQuiet(Long.MAX_VALUE);
+  }
+
+  private void awaitQuiet(long timeoutNanos) {
     long start = System.nanoTime();
     int quiet = 0;
-    while (quiet < QUIET_POLLS && !threads.isEmpty()) {
+    while (quiet < QUIET_POLLS && !threads.isEmpty() && System.nanoTime() - start < timeoutNanos) {
       LockSupport.parkNanos(POLL_INTERVAL_NANOS);
       threads.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
       if (Thread.currentThread().isInterrupted()) {
@@ -252,13 +330,37 @@ public final class Calls implements AutoCloseable {
     }
   }
 
-  /** Interrupts the calls and tasks that are still blocked, and drops the timers. */
+  /**
+   * Interrupts the calls and tasks that are still blocked, and drops the timers. The exceptions
+   * with which they respond to the interruption are no failures.
+   *
+   * @throws IllegalStateException if a call or a task has failed, and nobody has read the
+   *     exception, which is then the cause. During a drive, this applies only to an {@link Error}
+   */
   @Override
   public void close() {
-    isClosed = true;
-    timers.clear();
-    callers.values().forEach(ExecutorService::shutdownNow);
-    threads.forEach(Thread::interrupt);
+    try {
+      // A call that has just started may be about to fail by itself.
+      awaitQuietBriefly();
+    } finally {
+      isClosed = true;
+      timers.clear();
+      callers.values().forEach(ExecutorService::shutdownNow);
+      threads.forEach(Thread::interrupt);
+    }
+    awaitQuietBriefly();
+    for (TaskFailure failure : failures) {
+      if (!failure.isRead() && (drive == null || failure.exception() instanceof Error)) {
+        throw report(failure, "");
+      }
+    }
+  }
+
+  private void awaitQuietBriefly() {
+    Thread caller = Thread.currentThread();
+    if (!caller.isInterrupted() && !threads.contains(caller)) {
+      awaitQuiet(CLOSE_TIMEOUT.toNanos());
+    }
   }
 
   private List<String> namesInState(State state) {
@@ -271,8 +373,8 @@ public final class Calls implements AutoCloseable {
     return call(name).state();
   }
 
-  private Future<?> call(String name) {
-    Future<?> call = calls.get(name);
+  private WatchedTask<?> call(String name) {
+    WatchedTask<?> call = calls.get(name);
     if (call == null) {
       throw new IllegalArgumentException("no call " + name + "; there are: " + calls.keySet());
     }

@@ -3,6 +3,7 @@ package dev.lockstep.junit;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.text.TextStyle;
@@ -16,7 +17,9 @@ import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.TrialReport.Coverage;
 import dev.lockstep.driver.internal.CodeThread;
+import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.code.CloseFailedException;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.run.DriveRequest;
@@ -50,17 +53,19 @@ final class SpecTestFactory {
   private final Assessment assessment;
   private final String text;
   private final boolean isVacuous;
+  private final boolean isStrict;
 
   /** The text of each difference, keyed by its action, or by the empty string if it has none. */
   private final Map<String, String> differences = new LinkedHashMap<>();
 
   private final Map<String, Throwable> causes = new HashMap<>();
 
-  private SpecTestFactory(DriveResult result) throws SpecException {
+  private SpecTestFactory(DriveResult result, boolean isStrict) throws SpecException {
     summary = result.summary();
     assessment = result.assessment();
     text = result.text();
-    isVacuous = result.isVacuous();
+    isVacuous = result.isVacuous() || result.assessment().hasReason(DriveCode.NOTHING_SHOWN);
+    this.isStrict = isStrict;
     for (Finding found : summary.findings) {
       String action = found.action().map(ActionCall::name).orElse("");
       differences.put(
@@ -83,6 +88,7 @@ final class SpecTestFactory {
   }
 
   private static List<DynamicTest> run(Driver driver, FollowsSpec annotation) {
+    List<DynamicTest> tests = new ArrayList<>();
     try (BoundedModel model = model(annotation, driver.getClass());
         CodeThread caller = CodeThread.ofCaller();
         CodeUnderTest code =
@@ -91,14 +97,19 @@ final class SpecTestFactory {
                 TestThreadExtension.separateThread().orElse(caller),
                 Duration.ofMillis(annotation.stepTimeoutMillis()))) {
       if (annotation.replay().length > 0) {
-        return List.of(replay(annotation, model, code));
+        tests.add(replay(annotation, model, code));
+        return tests;
       }
       DriveResult result = request(annotation).build().run(model, code, progress -> {});
       DriveSummary summary = result.summary();
       if (!annotation.scenario().isEmpty() && summary.finding().isPresent()) {
         FindingScenario.write(Path.of(annotation.scenario()), model, summary.finding().get());
       }
-      return new SpecTestFactory(result).tests();
+      tests.addAll(new SpecTestFactory(result, annotation.strict()).tests());
+      return tests;
+    } catch (CloseFailedException e) {
+      tests.add(DynamicTest.dynamicTest("close", () -> fail(e.getMessage(), e.getCause())));
+      return tests;
     } catch (SpecException e) {
       String place = e.file().isEmpty() ? "" : e.file() + ":" + e.line() + ": ";
       throw new IllegalStateException(place + e.getMessage(), e);
@@ -220,8 +231,14 @@ final class SpecTestFactory {
   /** Fails or aborts a test whose result is vacuous, so that it does not appear to have passed. */
   private void rejectVacuousResult() {
     if (isVacuous) {
-      String doubts = "this says next to nothing: " + String.join("; ", assessment.warningTexts());
-      if (assessment.hasReason(Assessment.Reason.STRICT)) {
+      String doubts =
+          "this says next to nothing: "
+              + assessment
+                  .reason()
+                  .filter(reason -> reason.is(DriveCode.NOTHING_SHOWN))
+                  .map(Diagnostic::text)
+                  .orElse(String.join("; ", assessment.warningTexts()));
+      if (isStrict) {
         fail(doubts);
       }
       throw new TestAbortedException(doubts);

@@ -1,5 +1,6 @@
 package dev.lockstep.junit;
 
+import dev.lockstep.driver.internal.TaskFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -11,11 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,23 +32,35 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
   /** The timers of all executors with this clock, in the order in which they were set. */
   private final Collection<Timer<?>> timers;
 
+  private final Consumer<TaskFailure> failures;
   private final Set<Thread> running = ConcurrentHashMap.newKeySet();
   private volatile boolean isShutdown;
 
-  VirtualScheduler(Executor threads, Supplier<Instant> clock, Collection<Timer<?>> timers) {
+  /** Whether {@link #shutdownNow} has interrupted the tasks. */
+  private volatile boolean isInterrupted;
+
+  VirtualScheduler(
+      Executor threads,
+      Supplier<Instant> clock,
+      Collection<Timer<?>> timers,
+      Consumer<TaskFailure> failures) {
+    this.failures = failures;
     this.threads = threads;
     this.clock = clock;
     this.timers = timers;
   }
 
   /** A task that is due at a virtual time. */
-  final class Timer<V> extends FutureTask<V> implements ScheduledFuture<V> {
+  final class Timer<V> extends WatchedTask<V> implements ScheduledFuture<V> {
     private final @Nullable UnaryOperator<Instant> nextDue;
     private final VirtualScheduler owner = VirtualScheduler.this;
     private volatile Instant due;
 
     private Timer(Callable<V> task, Instant due, @Nullable UnaryOperator<Instant> nextDue) {
-      super(task);
+      super(
+          nextDue == null ? "a scheduled task" : "a periodic task",
+          task,
+          VirtualScheduler.this::report);
       this.due = due;
       this.nextDue = nextDue;
     }
@@ -82,6 +96,22 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     @Override
     public int compareTo(Delayed other) {
       return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+    }
+  }
+
+  @Override
+  protected <V> RunnableFuture<V> newTaskFor(Callable<V> task) {
+    return new WatchedTask<>("a submitted task", task, this::report);
+  }
+
+  @Override
+  protected <V> RunnableFuture<V> newTaskFor(Runnable task, V result) {
+    return newTaskFor(Executors.callable(task, result));
+  }
+
+  private void report(TaskFailure failure) {
+    if (!(isInterrupted && failure.isResponseToInterruption())) {
+      failures.accept(failure);
     }
   }
 
@@ -160,6 +190,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
   @Override
   public List<Runnable> shutdownNow() {
     shutdown();
+    isInterrupted = true;
     running.forEach(Thread::interrupt);
     return List.of();
   }

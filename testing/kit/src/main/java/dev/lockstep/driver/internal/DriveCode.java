@@ -9,6 +9,10 @@ public enum DriveCode implements Diagnostic.Code {
   /** It is unknown whether the spec explains an answer of the code. */
   UNDECIDED,
 
+  /** The code has shown neither a variable nor an answer that could have been wrong. */
+  NOTHING_SHOWN,
+  /** A call or a task of the code has failed, and nobody has read the exception. */
+  UNREAD_FAILURE,
   /** No variable was observed, or no step was taken, so that <i>holds</i> means almost nothing. */
   VACUOUS,
   /** Some variables were never observed. */

@@ -14,13 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.SequencedCollection;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,6 +52,27 @@ public final class ObservedValues {
       };
 
   private record RecordShape(List<Method> accessors, boolean isTagged) {}
+
+  private enum Mode {
+    /** Every Java set becomes a set. */
+    LOOSE,
+    /** Nothing of a set is lost, as {@link #encodeExactly} describes. */
+    EXACT,
+    /** Every collection that promises no order becomes a set. */
+    WITHOUT_ORDER
+  }
+
+  /** One conversion of a whole value. */
+  private static final class Pass {
+    final Mode mode;
+
+    /** Whether a collection that promises no order has become a sequence. */
+    boolean hasDoubtfulOrder;
+
+    Pass(Mode mode) {
+      this.mode = mode;
+    }
+  }
 
   private final Set<String> texts;
   private final Codec codec;
@@ -120,18 +143,9 @@ public final class ObservedValues {
     return simplify(value) == null;
   }
 
-  /**
-   * Converts a value for the comparison with the spec.
-   *
-   * @throws IllegalArgumentException if it has no counterpart
-   */
-  public LoggedValue convert(@Nullable Object value) {
-    return LoggedValue.of(encodeExactly(value));
-  }
-
   /** Converts a value to TLA+, with strings in place of model values. */
   public TlaValue encode(@Nullable Object value) {
-    return encode(value, 0, /* isExact= */ false);
+    return encode(value, 0, new Pass(Mode.LOOSE));
   }
 
   /**
@@ -140,10 +154,25 @@ public final class ObservedValues {
    * refused.
    */
   public TlaValue encodeExactly(@Nullable Object value) {
-    return encode(value, 0, /* isExact= */ true);
+    return encode(value, 0, new Pass(Mode.EXACT));
   }
 
-  private TlaValue encode(@Nullable Object value, int depth, boolean isExact) {
+  /**
+   * Converts a variable or a result of the code, unless it is already a {@link ShownValue}.
+   *
+   * @throws IllegalArgumentException if it has no counterpart
+   */
+  public ShownValue show(@Nullable Object value) {
+    if (value instanceof ShownValue shown) {
+      return shown;
+    }
+    Pass pass = new Pass(Mode.EXACT);
+    TlaValue exact = encode(value, 0, pass);
+    return new ShownValue(
+        exact, pass.hasDoubtfulOrder ? encode(value, 0, new Pass(Mode.WITHOUT_ORDER)) : exact);
+  }
+
+  private TlaValue encode(@Nullable Object value, int depth, Pass pass) {
     if (depth > MAX_DEPTH) {
       throw new IllegalArgumentException("it is nested deeper than " + MAX_DEPTH + " levels");
     }
@@ -172,24 +201,13 @@ public final class ObservedValues {
       case Number number ->
           throw new IllegalArgumentException(
               "TLC has no fractions and only 32 bits, so it lacks " + number);
-      case Collection<?> items -> {
-        List<TlaValue> elements = new ArrayList<>(items.size());
-        items.forEach(item -> elements.add(encode(item, depth + 1, isExact)));
-        if (!(items instanceof Set)) {
-          yield TlaValue.sequence(elements);
-        }
-        TlaValue set = TlaValue.set(elements);
-        if (isExact && ValueParts.elements(set).size() < elements.size()) {
-          throw new IllegalArgumentException("two elements of this set are the same value in TLA+");
-        }
-        yield isExact && items instanceof SequencedSet ? TlaValue.sequence(elements) : set;
-      }
-      case Map<?, ?> map -> function(map, depth, isExact);
-      case Record record -> record(record, depth, isExact);
+      case Collection<?> items -> collection(items, depth, pass);
+      case Map<?, ?> map -> function(map, depth, pass);
+      case Record record -> record(record, depth, pass);
       case Object array when array.getClass().isArray() ->
           TlaValue.sequence(
               IntStream.range(0, Array.getLength(array))
-                  .mapToObj(i -> encode(Array.get(array, i), depth + 1, isExact))
+                  .mapToObj(i -> encode(Array.get(array, i), depth + 1, pass))
                   .toList());
       default ->
           throw new IllegalArgumentException(
@@ -197,6 +215,30 @@ public final class ObservedValues {
                   + plain.getClass().getSimpleName()
                   + " has no counterpart in TLA+: use a record, an enum, a List, a Set or a Map");
     };
+  }
+
+  private TlaValue collection(Collection<?> items, int depth, Pass pass) {
+    List<TlaValue> elements = new ArrayList<>(items.size());
+    items.forEach(item -> elements.add(encode(item, depth + 1, pass)));
+    if (items instanceof Set) {
+      TlaValue set = TlaValue.set(elements);
+      if (pass.mode == Mode.EXACT && ValueParts.elements(set).size() < elements.size()) {
+        throw new IllegalArgumentException("two elements of this set are the same value in TLA+");
+      }
+      return pass.mode != Mode.LOOSE && promisesOrder(items) ? TlaValue.sequence(elements) : set;
+    }
+    // Many queues of libraries have an order without saying so, so their iteration order is tried.
+    boolean isDoubtful = elements.size() > 1 && !promisesOrder(items);
+    pass.hasDoubtfulOrder |= isDoubtful;
+    return isDoubtful && pass.mode == Mode.WITHOUT_ORDER
+        ? TlaValue.set(elements)
+        : TlaValue.sequence(elements);
+  }
+
+  private static boolean promisesOrder(Collection<?> items) {
+    return items instanceof SequencedCollection
+        || items instanceof EnumSet
+        || items.spliterator().hasCharacteristics(Spliterator.ORDERED);
   }
 
   private @Nullable Object simplify(@Nullable Object value) {
@@ -233,12 +275,12 @@ public final class ObservedValues {
     };
   }
 
-  private TlaValue function(Map<?, ?> map, int depth, boolean isExact) {
+  private TlaValue function(Map<?, ?> map, int depth, Pass pass) {
     SortedMap<TlaValue, TlaValue> mappings = new TreeMap<>(TlaValue.ORDER);
     map.forEach(
         (key, image) -> {
-          if (mappings.put(encode(key, depth + 1, isExact), encode(image, depth + 1, isExact))
-              != null) {
+          if (mappings.put(encode(key, depth + 1, pass), encode(image, depth + 1, pass)) != null
+              && pass.mode != Mode.WITHOUT_ORDER) {
             throw new IllegalArgumentException(
                 "two keys of this map are the same value in TLA+, " + key);
           }
@@ -246,12 +288,15 @@ public final class ObservedValues {
     return TlaValue.function(mappings);
   }
 
-  private TlaValue record(Record record, int depth, boolean isExact) {
+  private TlaValue record(Record record, int depth, Pass pass) {
     RecordShape shape = RECORDS.get(record.getClass());
     Map<String, TlaValue> fields = new TreeMap<>();
     for (Method accessor : shape.accessors()) {
       try {
-        fields.put(accessor.getName(), encode(accessor.invoke(record), depth + 1, isExact));
+        fields.put(accessor.getName(), encode(accessor.invoke(record), depth + 1, pass));
+      } catch (IllegalAccessException e) {
+        throw new IllegalArgumentException(
+            "cannot read " + accessor + ": " + ClosedPackages.advice(accessor), e);
       } catch (ReflectiveOperationException e) {
         throw new IllegalArgumentException("cannot read " + accessor, e);
       }

@@ -59,10 +59,10 @@ public final class ParameterValues {
     add(value -> BigInteger.valueOf(number(value)).shortValueExact(), short.class, Short.class);
     add(value -> BigInteger.valueOf(number(value)).byteValueExact(), byte.class, Byte.class);
     add(value -> (double) number(value), double.class, Double.class);
-    add(value -> BigInteger.valueOf(number(value)), BigInteger.class);
-    add(value -> BigDecimal.valueOf(number(value)), BigDecimal.class);
+    add(value -> new BigInteger(Integer.toString(number(value))), BigInteger.class);
+    add(value -> new BigDecimal(number(value)), BigDecimal.class);
     add(value -> as(TlaValue.Bool.class, value, "a boolean").value(), boolean.class, Boolean.class);
-    add(ParameterValues::text, String.class, CharSequence.class);
+    add(value -> PlainValues.copy(text(value)), String.class, CharSequence.class);
     add(
         value ->
             value instanceof TlaValue.Int id
@@ -105,7 +105,8 @@ public final class ParameterValues {
 
   /**
    * Returns the converter for a type. It throws a runtime exception for a value that does not fit,
-   * and creates new collections each time, because the code may modify them.
+   * and creates new objects each time, because the code may modify them or compare them with {@code
+   * ==}.
    *
    * @throws IllegalArgumentException if no value of a spec can have this type
    */
@@ -159,7 +160,11 @@ public final class ParameterValues {
         List.<Supplier<Collection<Object>>>of(
             ArrayList::new, LinkedHashSet::new, TreeSet::new, ArrayDeque::new)) {
       if (type.isInstance(kind.get())) {
-        return value -> elements(value).stream().map(first).collect(Collectors.toCollection(kind));
+        return value -> {
+          Collection<Object> items =
+              elements(value).stream().map(first).collect(Collectors.toCollection(kind));
+          return requireSize(items, items.size(), elements(value).size());
+        };
       }
     }
     for (Supplier<Map<Object, Object>> kind :
@@ -173,11 +178,20 @@ public final class ParameterValues {
               .map(ValueParts::entries)
               .orElseThrow(() -> mismatch(value, "a function"))
               .forEach((key, image) -> map.put(first.apply(key), second.apply(image)));
-          return map;
+          return requireSize(map, map.size(), ValueParts.entries(value).size());
         };
       }
     }
     throw unsupported(type);
+  }
+
+  /** Rejects a set or a map that has merged values which differ in the spec, or that it repeats. */
+  private static Object requireSize(Object converted, int size, int sizeInSpec) {
+    if (size < sizeInSpec) {
+      throw new IllegalArgumentException(
+          "two of its elements or keys would become one; use a List, or another type of element");
+    }
+    return converted;
   }
 
   private Function<TlaValue, ?> sealed(Class<?> type) {

@@ -17,8 +17,8 @@ public final class PlainValues {
     return switch (value) {
       case TlaValue.Bool bool -> bool.value();
       case TlaValue.Int integer -> integer.value();
-      case TlaValue.Str string -> string.value();
-      case TlaValue.ModelValue model -> model.name();
+      case TlaValue.Str string -> copy(string.value());
+      case TlaValue.ModelValue model -> copy(model.name());
       case TlaValue.SequenceOf sequence ->
           sequence.elements().stream().map(PlainValues::of).toList();
       case TlaValue.SetOf set -> {
@@ -35,6 +35,14 @@ public final class PlainValues {
     };
   }
 
+  /**
+   * Returns an equal string that is another object. In production, equal strings come from
+   * different requests, so code that compares them with {@code ==} must not pass.
+   */
+  static String copy(String text) {
+    return new String(text);
+  }
+
   /** Converts each value of a list. */
   public static List<Object> all(List<TlaValue> values) {
     return values.stream().map(PlainValues::of).toList();
@@ -43,7 +51,7 @@ public final class PlainValues {
   /** Converts each value of a map. */
   public static Map<String, Object> all(Map<String, TlaValue> values) {
     Map<String, Object> plain = new LinkedHashMap<>();
-    values.forEach((name, value) -> plain.put(name, of(value)));
+    values.forEach((name, value) -> plain.put(copy(name), of(value)));
     return Collections.unmodifiableMap(plain);
   }
 }

@@ -28,6 +28,12 @@ public interface TypedSteps {
   /** Returns the outputs of the step that was last accepted. */
   List<LoggedValue> returned();
 
+  /** Returns the same outputs as {@link #returned}, in more detail. */
+  List<ShownValue> results();
+
+  /** Closes the object of the current path, and throws what its {@code close} method throws. */
+  void endPath() throws Exception;
+
   /**
    * Returns whether the last step returned a null that may mean either a refusal or the value in
    * {@link #returned}.

@@ -88,7 +88,10 @@ final class ValidationWarnings {
     // to log them.
     boolean isRecord =
         spec.imports(GuardReason.MODULE) && observed.isEmpty() && outcome.peak() == 1;
-    if (!never.isEmpty() && !isRecord && !isComplete) {
+    // A log of calls is judged by their arguments and results. A caller cannot see the variables at
+    // the moment when its call takes effect.
+    boolean isOfCalls = calls.count() > 0;
+    if (!never.isEmpty() && !isRecord && !isComplete && !isOfCalls) {
       warnings.add(
           ValidationWarning.UNOBSERVED_VARIABLES.with(
               "never observed, so anything goes for: " + String.join(", ", never)));

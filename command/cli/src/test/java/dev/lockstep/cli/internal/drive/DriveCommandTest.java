@@ -177,8 +177,22 @@ class DriveCommandTest {
 
     Path scenario = directory.resolve("bug.ndjson");
     drive(FAULTY_DRIVER, "--scenario", scenario.toString());
+    // The code refuses none of these steps, so the replay compares nothing.
     assertThat(drive(blind, "--replay", scenario.toString()).out())
-        .contains("holds, but this says next to nothing");
+        .contains("inconclusive: the adapter shows no variable");
+  }
+
+  @Test
+  void an_adapter_that_shows_nothing_and_accepts_everything_does_not_hold() throws Exception {
+    String empty =
+        CORRECT_DRIVER
+            .replaceAll("\\{\\\\?\"on\\\\?\":[^}]*}", "{}")
+            .replace("answer false", "answer true");
+
+    CommandRun run = drive(empty);
+
+    assertThat(run.out()).startsWith("Switch  inconclusive: the adapter shows no variable");
+    assertThat(run.exitCode()).isEqualTo(ExitCode.INCONCLUSIVE);
   }
 
   @Test

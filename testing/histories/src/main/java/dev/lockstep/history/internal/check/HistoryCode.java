@@ -19,6 +19,8 @@ public enum HistoryCode implements Diagnostic.Code {
   PAIRED_VALUES,
   /** An operation that was logged as failed would explain the violation if it had taken effect. */
   FAILED_OPERATION,
+  /** An operation that was recorded in this JVM has thrown an exception. */
+  THROWN_EXCEPTION,
   /** The history cannot reveal every write cycle that the isolation level forbids. */
   HIDDEN_WRITE_CYCLES,
   /** The configuration of a spec asks for a check that a history check does not make. */

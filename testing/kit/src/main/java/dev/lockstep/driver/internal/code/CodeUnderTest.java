@@ -1,7 +1,9 @@
 package dev.lockstep.driver.internal.code;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.internal.Declarations;
+import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.trace.LoggedCall;
@@ -72,6 +74,15 @@ public interface CodeUnderTest extends AutoCloseable {
   /** Returns the steps that the implementation would accept, or empty if it cannot tell. */
   Optional<List<LoggedCall>> enabled() throws DriverException, CodeFailure;
 
+  /** Returns the values of the latest answer in more detail, if the code is in this JVM. */
+  Map<Place, ShownValue> shown();
+
+  /** Ends a path on which the code has followed the spec. A failure belongs to that path. */
+  void endPath() throws DriverException, CodeFailure;
+
+  /** Returns a warning if a call or a task of the code has failed without anybody noticing. */
+  Optional<Diagnostic> unreadFailure();
+
   /**
    * Stops a running command and checks that it sent no extra output. Called before a verdict is
    * reported.
@@ -81,7 +92,11 @@ public interface CodeUnderTest extends AutoCloseable {
    */
   default void finish() throws DriverException {}
 
-  /** Stops the implementation and releases its resources. */
+  /**
+   * Stops the implementation and releases its resources.
+   *
+   * @throws CloseFailedException if a driver that serves all paths cannot be closed
+   */
   @Override
   void close();
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.driver.internal.code;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.Arguments;
 import dev.lockstep.driver.Driver;
 import dev.lockstep.driver.DriverException;
@@ -11,9 +12,11 @@ import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.PlainValues;
+import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.driver.internal.StepTimeoutException;
 import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.driver.internal.UnreadFailures;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
@@ -23,6 +26,7 @@ import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +60,8 @@ public final class JavaImplementation implements CodeUnderTest {
   private final CodeThread thread;
   private final boolean ownsThread;
   private final Optional<TypedSteps> typed;
+  private final UnreadFailures unread = new UnreadFailures();
+  private Map<Place, ShownValue> shown = Map.of();
 
   /** The steps of the current path, for the report about a step that never returns. */
   private final List<ActionCall> path = new ArrayList<>();
@@ -109,6 +115,7 @@ public final class JavaImplementation implements CodeUnderTest {
   public Answer init(Map<String, TlaValue> state) throws DriverException, CodeFailure {
     Setup setup = new Setup(constants, PlainValues.all(state));
     Driver used = driver();
+    endFailuresOfPath();
     path.clear();
     return call(
         () -> "init",
@@ -154,11 +161,38 @@ public final class JavaImplementation implements CodeUnderTest {
     for (Step step : steps.get()) {
       List<LoggedValue> arguments = new ArrayList<>();
       for (Object argument : step.arguments()) {
-        arguments.add(logged("an argument of " + step.action(), argument));
+        arguments.add(show("an argument of " + step.action(), argument).logged());
       }
       calls.add(LoggedCall.of(step.action(), arguments));
     }
     return Optional.of(calls);
+  }
+
+  @Override
+  public Map<Place, ShownValue> shown() {
+    return shown;
+  }
+
+  @Override
+  public void endPath() throws DriverException, CodeFailure {
+    if (typed.isPresent()) {
+      call(
+          () -> "close",
+          () -> {
+            typed.get().endPath();
+            return true;
+          });
+    }
+  }
+
+  @Override
+  public Optional<Diagnostic> unreadFailure() {
+    endFailuresOfPath();
+    return unread.warning();
+  }
+
+  private void endFailuresOfPath() {
+    unread.endPath(() -> new StepScript(0, path).toJava());
   }
 
   @Override
@@ -167,16 +201,25 @@ public final class JavaImplementation implements CodeUnderTest {
       // A typed driver also closes the instance that failed.
       driver();
     }
-    if (driver != null) {
-      try {
+    boolean isReported = unreadFailure().isPresent();
+    try {
+      if (driver != null) {
         call(() -> "close", this::closeDriver);
-      } catch (CodeFailure | DriverException e) {
-        // The verdict is already known, and a failure to close the driver does not change it.
-        driver = null;
+      }
+    } catch (CodeFailure | DriverException e) {
+      // The last path of a typed driver has ended before, or else it has failed anyway.
+      if (typed.isEmpty() && !Thread.currentThread().isInterrupted()) {
+        throw new CloseFailedException(String.valueOf(e.getMessage()), e.getCause());
+      }
+    } finally {
+      driver = null;
+      if (ownsThread) {
+        thread.close();
       }
     }
-    if (ownsThread) {
-      thread.close();
+    Optional<Diagnostic> late = unreadFailure();
+    if (late.isPresent() && !isReported && typed.isEmpty()) {
+      throw new CloseFailedException(late.get().text(), null);
     }
   }
 
@@ -227,7 +270,7 @@ public final class JavaImplementation implements CodeUnderTest {
       throws CodeFailure, DriverException {
     try {
       return thread.call(
-          method,
+          () -> unread.during(method),
           timeout,
           () -> late(description.get()) + ", on the path " + new StepScript(0, path).toJava());
     } catch (StepTimeoutException e) {
@@ -303,9 +346,14 @@ public final class JavaImplementation implements CodeUnderTest {
           "observe() returned null", "Return an empty map if nothing can be observed.");
     }
     SortedMap<Place, LoggedValue> places = new TreeMap<>();
+    Map<Place, ShownValue> details = new LinkedHashMap<>();
     for (Map.Entry<String, ?> entry : observed.entrySet()) {
-      places.put(place(entry.getKey()), logged(entry.getKey(), entry.getValue()));
+      Place place = place(entry.getKey());
+      ShownValue value = show(entry.getKey(), entry.getValue());
+      places.put(place, value.logged());
+      details.put(place, value);
     }
+    shown = details;
     return places;
   }
 
@@ -320,13 +368,13 @@ public final class JavaImplementation implements CodeUnderTest {
     }
   }
 
-  private LoggedValue logged(String description, @Nullable Object value) throws DriverException {
+  private ShownValue show(String description, @Nullable Object value) throws DriverException {
     if (value == null) {
       throw new DriverException(
           description + " is null, which TLA+ does not have", "Leave out what cannot be seen.");
     }
     try {
-      return converter.convert(value);
+      return converter.show(value);
     } catch (IllegalArgumentException e) {
       throw new DriverException(
           description + " is not a TLA+ value: " + e.getMessage(),

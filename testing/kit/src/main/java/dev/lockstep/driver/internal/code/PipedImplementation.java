@@ -1,8 +1,10 @@
 package dev.lockstep.driver.internal.code;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.CommandLine;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.internal.Declarations;
+import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
@@ -177,6 +179,19 @@ public final class PipedImplementation implements CodeUnderTest {
       process.kill();
       process = null;
     }
+  }
+
+  @Override
+  public Map<Place, ShownValue> shown() {
+    return Map.of();
+  }
+
+  @Override
+  public void endPath() {}
+
+  @Override
+  public Optional<Diagnostic> unreadFailure() {
+    return Optional.empty();
   }
 
   @Override

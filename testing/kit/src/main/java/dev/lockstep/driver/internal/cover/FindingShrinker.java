@@ -53,6 +53,10 @@ final class FindingShrinker {
   private final String onlyAction;
 
   private int lastState = GraphIndex.NONE;
+
+  /** Whether the code has failed while it was closed, so that each attempt must close it. */
+  private boolean endsWalks;
+
   private long start = System.nanoTime();
 
   /**
@@ -86,6 +90,7 @@ final class FindingShrinker {
     if (!asksEnabled) {
       found.action().ifPresent(calls::add);
     }
+    endsWalks = walk.hasEnded();
     int first = walk.firstState();
     Run same = new Run(first, calls, asksEnabled);
     Optional<Finding> again = attempt(same);
@@ -100,8 +105,8 @@ final class FindingShrinker {
     if (best.kind() == Kind.INITIAL_STATE || best.kind() == Kind.TIMED_OUT) {
       return best;
     }
-    if (!context.followsPaths()) {
-      // The paths of the graph are not sequences of calls.
+    if (!context.followsPaths() || endsWalks) {
+      // The search of the graph needs paths that are sequences of calls, and a step that differs.
       return removeSteps(best, same);
     }
     Optional<Finding> nearest = searchShortestPaths(best, asksEnabled);
@@ -174,6 +179,9 @@ final class FindingShrinker {
       }
       if (candidate.asksEnabled() && !walk.isLeftOpen()) {
         walk.askEnabled();
+      }
+      if (endsWalks) {
+        walk.end();
       }
       return Optional.empty();
     } catch (FindingException e) {
@@ -276,7 +284,8 @@ final class FindingShrinker {
       before = calls.size();
       for (int size = Math.max(1, calls.size() / 2); size > 0; size /= 2) {
         for (int from = 0;
-            from + size < calls.size() + (candidate.asksEnabled() ? 1 : 0) && !isOutOfTime(); ) {
+            from + size < calls.size() + (candidate.asksEnabled() || endsWalks ? 1 : 0)
+                && !isOutOfTime(); ) {
           List<ActionCall> fewer = new ArrayList<>(calls.subList(0, from));
           fewer.addAll(calls.subList(from + size, calls.size()));
           Optional<Finding> still = attempt(withCalls(candidate, fewer));

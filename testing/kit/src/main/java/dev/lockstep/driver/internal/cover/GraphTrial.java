@@ -140,11 +140,16 @@ public final class GraphTrial {
 
     Activity.enter("the code was driven");
     try {
-      if (context.followsPaths()) {
-        coverPaths();
-      } else {
-        exploreCalls();
+      try {
+        if (context.followsPaths()) {
+          coverPaths();
+        } else {
+          exploreCalls();
+        }
+      } catch (BudgetExhaustedException e) {
+        exhausted = exhausted.or(() -> Optional.of(String.valueOf(e.getMessage())));
       }
+      endWalk();
     } catch (FindingException e) {
       Finding found = e.finding();
       if (isInterrupted() && found.kind() == Finding.Kind.CODE_FAILED) {
@@ -154,8 +159,6 @@ public final class GraphTrial {
         Finding shorter = shortest(found);
         differences.put(nameOf(found), isInterrupted() ? found : shorter);
       }
-    } catch (BudgetExhaustedException e) {
-      exhausted = exhausted.or(() -> Optional.of(String.valueOf(e.getMessage())));
     }
     code.finish();
     return summarize();
@@ -227,10 +230,17 @@ public final class GraphTrial {
   }
 
   private TrialWalk begin(int first) throws FindingException, DriverException, SpecException {
+    endWalk();
     TrialWalk started = new TrialWalk(context, code, first);
     current = started;
     started.start();
     return started;
+  }
+
+  private void endWalk() throws FindingException, DriverException, SpecException {
+    if (current != null) {
+      current.end();
+    }
   }
 
   private TrialWalk walk() {
@@ -267,6 +277,8 @@ public final class GraphTrial {
           covered.avoid(nameOf(found));
         }
       }
+      // A walk that has failed cannot fail again at its end.
+      current = null;
     }
   }
 

@@ -5,20 +5,18 @@ import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.CodeUnderTest.Answer;
 import dev.lockstep.mapping.internal.translation.SpecWords;
 import dev.lockstep.observation.Difference;
-import dev.lockstep.observation.Observations;
 import dev.lockstep.observation.internal.SpecSample;
 import dev.lockstep.observation.internal.TolerantComparison;
 import dev.lockstep.observation.internal.TolerantComparison.Tolerance;
+import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.trace.LoggedValue;
-import dev.lockstep.trace.Place;
 import dev.lockstep.trace.ValuePattern;
-import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -48,19 +46,26 @@ final class RepresentationErrors {
     }
   }
 
-  /** Throws if a typed driver's list repeats an element where the spec's set would hide that. */
-  void rejectDuplicates(Answer answer, ModelState fitting) throws DriverException {
-    if (code.typed().isEmpty()) {
-      return;
+  /** Throws if the variables fit a state only because of a conversion. */
+  void rejectLossyMatch(ModelState fitting) throws DriverException {
+    if (!code.shown().isEmpty()) {
+      ConversionCheck.ofVariables(code, context.space().values(fitting)).requireExactMatch();
     }
-    Map<String, TlaValue> state = context.space().values(fitting);
-    for (Map.Entry<Place, LoggedValue> shown : answer.state().entrySet()) {
-      if (Duplicates.areHidden(shown.getValue(), state.get(shown.getKey().variable()))) {
-        throw new DriverException(
-            ("%s repeats an element in %s, where the spec has a set. If the code may keep"
-                    + " duplicates, show a Set of the elements")
-                .formatted(shown.getKey(), Observations.cut(shown.getValue())),
-            "");
+  }
+
+  /** Throws if the results fit a step only because of a conversion. */
+  void rejectLossyResults(Exchange exchange, Set<ActionCall> allowed) throws DriverException {
+    if (allowed.contains(exchange.call())) {
+      ConversionCheck.ofResults(code, exchange.call(), exchange.rules()).requireExactMatch();
+    }
+  }
+
+  /** Throws if the results differ from those of a step only in an order that has no meaning. */
+  void rejectResultsInOtherOrder(Exchange exchange, Set<ActionCall> allowed)
+      throws DriverException {
+    for (ActionCall step : allowed) {
+      if (exchange.rules().haveSameInputs(exchange.call(), step)) {
+        ConversionCheck.ofResults(code, step, exchange.rules()).requireRealDifference();
       }
     }
   }
@@ -68,10 +73,13 @@ final class RepresentationErrors {
   /**
    * Throws if a typed driver differs from an expected state only by omitting default entries, or by
    * the types of its values. Other drivers state their values themselves, so every difference
-   * counts for them.
+   * counts for them, except for one in the order of a collection that has none.
    */
   void rejectOtherRepresentation(Answer answer, List<ModelState> states)
       throws DriverException, SpecException {
+    for (ModelState state : states) {
+      ConversionCheck.ofVariables(code, context.space().values(state)).requireRealDifference();
+    }
     if (code.typed().isEmpty()) {
       return;
     }

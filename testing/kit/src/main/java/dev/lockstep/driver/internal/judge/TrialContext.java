@@ -77,6 +77,7 @@ public final class TrialContext {
   private Optional<String> falseBeyondBounds = Optional.empty();
   private Optional<String> undecided = Optional.empty();
   private Map.@Nullable Entry<List<Object>, PossibleStates> lastStart;
+  private boolean hasTellingAnswer;
 
   /**
    * Returns the context for a graph.
@@ -278,6 +279,7 @@ public final class TrialContext {
 
   /** Adds the observations and the warnings of the walks so far to a summary. */
   public void addTo(DriveSummary summary) {
+    summary.hasTellingAnswer = hasTellingAnswer;
     summary.model = model.name();
     summary.observed = List.copyOf(observed);
     summary.neverObserved = neverObserved();
@@ -292,6 +294,11 @@ public final class TrialContext {
     summary.refusals = leftOut;
     summary.causes = causes;
     summary.warnings.addAll(warnings());
+  }
+
+  /** Records that the code has given an answer that code which does nothing would not give. */
+  void recordTellingAnswer() {
+    hasTellingAnswer = true;
   }
 
   private List<Diagnostic> warnings() {

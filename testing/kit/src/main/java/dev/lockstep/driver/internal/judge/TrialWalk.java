@@ -59,6 +59,7 @@ public final class TrialWalk {
   private FindingWriter findings;
   private boolean leftOpen;
   private boolean refused;
+  private boolean hasEnded;
 
   /** The result of asking the code to take a step. */
   public enum StepOutcome {
@@ -249,6 +250,12 @@ public final class TrialWalk {
       return fail(asked, e);
     }
     context.recordObserved(answer.state().keySet());
+    // An adapter may accept any step that it ignores, so only its refusals say something.
+    if (rules.acceptsExactly()
+        || answer.reply() == Reply.REFUSED
+        || (code.typed().isPresent() && answer.reply() != Reply.TAKEN)) {
+      context.recordTellingAnswer();
+    }
     Exchange exchange = read(asked, rules, answer);
     PossibleStates next = possible().after(exchange);
     if (!next.hasSoundState()) {
@@ -256,12 +263,30 @@ public final class TrialWalk {
       leftOpen = true;
       return StepOutcome.LEFT_OPEN;
     }
+    if (!exchange.returned().isEmpty()) {
+      representation.rejectLossyResults(exchange, allowed());
+    }
     StepOutcome outcome = classify(exchange, next);
     possible = next;
     exchanges.add(exchange);
     findings.add(exchange.call(), !exchange.isAccepted(), next.candidates());
     recordAnswer(Optional.of(exchange.call()), answer, next);
     return outcome;
+  }
+
+  /** Ends a walk that has found no difference. The code may still fail while it is closed. */
+  public void end() throws FindingException, DriverException, SpecException {
+    hasEnded = true;
+    try {
+      code.endPath();
+    } catch (CodeFailure e) {
+      throw new FindingException(findings.failed(e, Optional.empty(), Set.of()));
+    }
+  }
+
+  /** Returns whether {@link #end} was called, so that a finding comes from there. */
+  public boolean hasEnded() {
+    return hasEnded;
   }
 
   /** Blames the code for a failure, unless it may have been called against its declaration. */
@@ -335,7 +360,7 @@ public final class TrialWalk {
   private void recordAnswer(Optional<ActionCall> call, Answer answer, PossibleStates after)
       throws DriverException {
     ModelState state = after.candidates().getFirst().state;
-    representation.rejectDuplicates(answer, state);
+    representation.rejectLossyMatch(state);
     context.omissions().recordAnswer(call, answer.state(), space.values(state));
     recordDoubts(after);
   }
@@ -487,6 +512,7 @@ public final class TrialWalk {
           : Findings.withKind(finding, Kind.REFUSED, NOT_ASKED);
     }
     if (targets.isEmpty()) {
+      representation.rejectResultsInOtherOrder(exchange, allowed());
       if (!exchange.rules().acceptsExactly()) {
         representation.rejectOtherRepresentation(answer, states());
       }
@@ -528,6 +554,7 @@ public final class TrialWalk {
     if (offers.isEmpty()) {
       return false;
     }
+    context.recordTellingAnswer();
     Optional<Finding> difference = compareOffers(offers.get());
     if (difference.isEmpty()) {
       return true;

@@ -96,10 +96,12 @@ final class DriveEngine {
         notation);
   }
 
-  private Assessment assess(DriveSummary summary, List<Diagnostic> warnings) {
+  private Assessment assess(DriveSummary summary, List<Diagnostic> ofTrial) {
     if (summary.finding().isPresent()) {
-      return Assessment.of(Outcome.VIOLATED, warnings);
+      return Assessment.of(Outcome.VIOLATED, ofTrial);
     }
+    List<Diagnostic> warnings = new ArrayList<>(ofTrial);
+    code.unreadFailure().ifPresent(warnings::addFirst);
     Optional<Diagnostic> reason =
         warnings.stream()
             .filter(warning -> warning.is(DriveCode.UNDECIDED))
@@ -113,6 +115,9 @@ final class DriveEngine {
   }
 
   private static boolean preventsVerdict(Diagnostic warning) {
-    return warning.is(DriveCode.FALSE_BEYOND_BOUNDS) || warning.is(DriveCode.INCOMPLETE_REPLAY);
+    return warning.is(DriveCode.FALSE_BEYOND_BOUNDS)
+        || warning.is(DriveCode.INCOMPLETE_REPLAY)
+        || warning.is(DriveCode.NOTHING_SHOWN)
+        || warning.is(DriveCode.UNREAD_FAILURE);
   }
 }

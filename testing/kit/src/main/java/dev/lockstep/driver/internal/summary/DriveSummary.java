@@ -45,6 +45,10 @@ public final class DriveSummary {
   public NotTaken notTaken = new NotTaken(0, 0, 0);
   public OtherWaysTaken otherWays = OtherWaysTaken.NONE;
   public boolean cut;
+
+  /** Whether a refusal, a result or a list of enabled steps was compared with the spec. */
+  public boolean hasTellingAnswer;
+
   public Optional<String> exhausted = Optional.empty();
   public Duration elapsed = Duration.ZERO;
   public Duration driving = Duration.ZERO;

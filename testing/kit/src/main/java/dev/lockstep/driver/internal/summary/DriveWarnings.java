@@ -78,9 +78,10 @@ public final class DriveWarnings {
     List<Diagnostic> warnings = new ArrayList<>();
     if (summary.observed.isEmpty()) {
       warnings.add(
-          DriveCode.VACUOUS.with(
-              "the adapter shows no variable of the spec, so no state of the code was compared with"
-                  + " it; let it show some"));
+          (summary.hasTellingAnswer ? DriveCode.VACUOUS : DriveCode.NOTHING_SHOWN)
+              .with(
+                  "the adapter shows no variable of the spec, so no state of the code was compared"
+                      + " with it; let it show some"));
     }
     if (summary.edges == 0 && !summary.hasTakenSteps) {
       warnings.add(DriveCode.VACUOUS.with("the code was not seen to take any step of the spec"));

@@ -67,6 +67,7 @@ public final class ScenarioTrial {
       if (!walk.isLeftOpen()) {
         walk.askEnabled();
       }
+      walk.end();
 
       if (replayed < scenario.events().size()) {
         summary.warnings.add(

@@ -33,6 +33,10 @@ final class WalkShrinker {
   private final TrialContext context;
   private final CodeUnderTest code;
   private final int start;
+
+  /** Whether the code has failed while it was closed, so that each attempt must close it. */
+  private final boolean endsWalks;
+
   private final long startNanos = System.nanoTime();
   private Finding best;
   private List<Attempt> attempts = List.of();
@@ -40,15 +44,16 @@ final class WalkShrinker {
   /** A step of the walk, with whether the spec allowed it and whether it changed the state. */
   private record Attempt(ActionCall call, boolean wasAllowed, boolean hadEffect) {}
 
-  WalkShrinker(TrialContext context, CodeUnderTest code, int start, Finding found) {
+  WalkShrinker(TrialContext context, CodeUnderTest code, TrialWalk walk, Finding found) {
     this.context = context;
     this.code = code;
-    this.start = start;
+    this.start = walk.firstState();
+    this.endsWalks = walk.hasEnded();
     this.best = found;
   }
 
   Finding shrink() throws DriverException {
-    if (best.kind() == Finding.Kind.TIMED_OUT || best.action().isEmpty()) {
+    if (best.kind() == Finding.Kind.TIMED_OUT || (best.action().isEmpty() && !endsWalks)) {
       return best;
     }
     if (!reproduces(
@@ -82,7 +87,7 @@ final class WalkShrinker {
 
   private void removeAll(Predicate<Attempt> unwanted) throws DriverException {
     List<Attempt> fewer = new ArrayList<>(attempts);
-    if (hasTime() && fewer.subList(0, fewer.size() - 1).removeIf(unwanted)) {
+    if (hasTime() && fewer.subList(0, fewer.size() - (endsWalks ? 0 : 1)).removeIf(unwanted)) {
       reproduces(fewer);
     }
   }
@@ -143,6 +148,9 @@ final class WalkShrinker {
           taken.set(
               taken.size() - 1, new Attempt(call.get(), isAllowed, !before.equals(walk.states())));
         }
+      }
+      if (endsWalks) {
+        walk.end();
       }
       return false;
     } catch (FindingException e) {

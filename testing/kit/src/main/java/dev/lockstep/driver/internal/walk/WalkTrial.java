@@ -109,7 +109,7 @@ public final class WalkTrial {
           Optional.of(
               plan instanceof WalkPlan.Script
                   ? e.finding()
-                  : new WalkShrinker(context, code, walk.firstState(), e.finding()).shrink());
+                  : new WalkShrinker(context, code, walk, e.finding()).shrink());
     }
     code.finish();
 
@@ -141,6 +141,7 @@ public final class WalkTrial {
                 "the replay ended at step "
                     + steps
                     + ", which leaves the model or uses a declared freedom"));
+        walk.end();
         return;
       }
       take(call);
@@ -148,6 +149,7 @@ public final class WalkTrial {
     if (!walk.isLeftOpen()) {
       walk.askEnabled();
     }
+    walk.end();
   }
 
   private void walkRandomly(WalkPlan.Sample sample)
@@ -169,6 +171,7 @@ public final class WalkTrial {
             "the spec cannot be evaluated beyond the bounds of the model: "
                 + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
       }
+      walk.end();
     }
     if (steps == 0 && exhausted.isEmpty()) {
       exhausted = Optional.of("no step was tried");

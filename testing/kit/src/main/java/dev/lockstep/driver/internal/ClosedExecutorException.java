@@ -1,0 +1,23 @@
+package dev.lockstep.driver.internal;
+
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+
+/** Thrown if the code submits a task after Lockstep has ended the threads of a path. */
+public final class ClosedExecutorException extends RejectedExecutionException {
+
+  private static final long serialVersionUID = 1L;
+  private static final int MAX_CAUSES = 100;
+
+  public ClosedExecutorException() {
+    super("the calls have been closed");
+  }
+
+  /** Returns whether a failure goes back to this exception, so that the code is not to blame. */
+  public static boolean hasCaused(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .anyMatch(ClosedExecutorException.class::isInstance);
+  }
+}

@@ -1,0 +1,28 @@
+package dev.lockstep.driver.internal;
+
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.value.TlaValue;
+import java.util.function.UnaryOperator;
+
+/**
+ * A variable or a result of Java code, with the facts that its {@link LoggedValue} no longer has.
+ * Instances are immutable and thread-safe.
+ *
+ * @param value the value, in which only the Java sets that promise no order are sets
+ * @param withoutOrder the value in which all collections that promise no order are sets, such as a
+ *     priority queue or the values of a hash map
+ */
+public record ShownValue(TlaValue value, TlaValue withoutOrder) {
+
+  /** Returns the value for the comparison with the spec. */
+  public LoggedValue logged() {
+    return LoggedValue.of(value);
+  }
+
+  /** Applies a function to both forms. */
+  public ShownValue map(UnaryOperator<TlaValue> change) {
+    TlaValue changed = change.apply(value);
+    return new ShownValue(
+        changed, withoutOrder.equals(value) ? changed : change.apply(withoutOrder));
+  }
+}

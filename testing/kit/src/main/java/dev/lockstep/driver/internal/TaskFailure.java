@@ -1,0 +1,79 @@
+package dev.lockstep.driver.internal;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * An exception with which a call or a task has ended on another thread than the driver's. This
+ * class is thread-safe.
+ */
+public final class TaskFailure {
+  private final String task;
+  private final Throwable exception;
+  private final boolean wasInterrupted = Thread.currentThread().isInterrupted();
+  private volatile boolean isRead;
+
+  /**
+   * Creates a failure. It must be called on the thread that has failed.
+   *
+   * @param task the name of the call or task in messages
+   */
+  public TaskFailure(String task, Throwable exception) {
+    this.task = task;
+    this.exception = exception;
+  }
+
+  public Throwable exception() {
+    return exception;
+  }
+
+  /** Returns whether the driver or the code has received the exception. */
+  public boolean isRead() {
+    return isRead;
+  }
+
+  public void markRead() {
+    isRead = true;
+  }
+
+  /** Returns whether the exception is a checked one, and so an outcome that the code declares. */
+  public boolean isDeclared() {
+    return isChecked(exception);
+  }
+
+  /**
+   * Returns whether this is one of the ways in which correct code ends when its threads are
+   * interrupted. Any checked exception counts, because the interruption of one thread may fail
+   * others, as at a barrier.
+   */
+  public boolean isResponseToInterruption() {
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable cause = exception; cause != null && seen.add(cause); cause = cause.getCause()) {
+      if (isChecked(cause)
+          || cause instanceof CancellationException
+          || cause instanceof RejectedExecutionException) {
+        return true;
+      }
+    }
+    return wasInterrupted && !(exception instanceof Error);
+  }
+
+  /** Returns a key that is equal for exceptions of one class that one statement has thrown. */
+  List<Object> kind() {
+    StackTraceElement[] stack = exception.getStackTrace();
+    return List.of(exception.getClass(), stack.length == 0 ? "" : stack[0]);
+  }
+
+  private static boolean isChecked(Throwable exception) {
+    return !(exception instanceof RuntimeException || exception instanceof Error);
+  }
+
+  @Override
+  public String toString() {
+    return task + " failed: " + exception;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.lockstep.driver.internal;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the failures of calls and tasks that nobody has read during a drive.
+ *
+ * <p>A path may end between the step in which a call fails and the step in which the driver would
+ * read the failure. An unread failure is therefore no violation. It prevents the verdict
+ * <i>holds</i>, unless the same kind of failure is read on some path.
+ *
+ * <p>Any thread may call {@link #add}. The other methods are for one thread at a time.
+ */
+public final class UnreadFailures {
+  private static final ThreadLocal<@Nullable UnreadFailures> CURRENT = new ThreadLocal<>();
+
+  private final Queue<TaskFailure> ofPath = new ConcurrentLinkedQueue<>();
+  private final Set<List<Object>> readKinds = new HashSet<>();
+  private final Map<List<Object>, String> unreadKinds = new LinkedHashMap<>();
+
+  /** Returns the collection of the drive that is calling a driver on this thread, if any. */
+  public static @Nullable UnreadFailures current() {
+    return CURRENT.get();
+  }
+
+  /** Calls a method of a driver, during which this is the {@link #current} collection. */
+  public <T> T during(Callable<T> method) throws Exception {
+    UnreadFailures outer = CURRENT.get();
+    CURRENT.set(this);
+    try {
+      return method.call();
+    } finally {
+      CURRENT.set(outer);
+    }
+  }
+
+  /** Adds a failure of the current path, which may still be read. */
+  public void add(TaskFailure failure) {
+    ofPath.add(failure);
+  }
+
+  /** Records which failures of a path were read, and drops the references to them. */
+  public void endPath(Supplier<String> path) {
+    for (TaskFailure failure = ofPath.poll(); failure != null; failure = ofPath.poll()) {
+      if (failure.isRead()) {
+        readKinds.add(failure.kind());
+      } else if (!unreadKinds.containsKey(failure.kind())) {
+        unreadKinds.put(failure.kind(), failure + ", on the path " + path.get());
+      }
+    }
+  }
+
+  /** Returns the warning about the first kind of failure that was never read. */
+  public Optional<Diagnostic> warning() {
+    return unreadKinds.entrySet().stream()
+        .filter(unread -> !readKinds.contains(unread.getKey()))
+        .findFirst()
+        .map(
+            unread ->
+                DriveCode.UNREAD_FAILURE.with(
+                    unread.getValue()
+                        + ". Nobody read this exception. If it is expected, catch it, or read it"
+                        + " with Calls.failed, Calls.result or Future.get"));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.lockstep.driver.internal.judge;
+
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.ActionRules;
+import dev.lockstep.driver.internal.ShownValue;
+import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.judge.LossyComparison.Loss;
+import dev.lockstep.observation.Observations;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.internal.values.ValueParts;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Applies {@link LossyComparison} to the latest variables and results of the code. If a verdict
+ * would rest on a conversion, the driver gets an error instead.
+ */
+final class ConversionCheck {
+
+  /** A variable or a result, with the spec's value for it. */
+  private record Pair(Object name, ShownValue shown, TlaValue spec) {}
+
+  private final CodeUnderTest code;
+  private final List<Pair> pairs = new ArrayList<>();
+
+  private ConversionCheck(CodeUnderTest code) {
+    this.code = code;
+  }
+
+  /** Returns the check of the variables against a state of the spec. */
+  static ConversionCheck ofVariables(CodeUnderTest code, Map<String, TlaValue> state) {
+    ConversionCheck check = new ConversionCheck(code);
+    code.shown()
+        .forEach(
+            (place, shown) ->
+                at(place, state).ifPresent(spec -> check.pairs.add(new Pair(place, shown, spec))));
+    return check;
+  }
+
+  /** Returns the check of the results against a step of the spec. */
+  static ConversionCheck ofResults(CodeUnderTest code, ActionCall step, ActionRules rules) {
+    ConversionCheck check = new ConversionCheck(code);
+    List<ShownValue> results = code.typed().map(TypedSteps::results).orElse(List.of());
+    for (int i = 0; i < Math.min(results.size(), rules.outputs().size()); i++) {
+      TlaValue spec = step.arguments().get(rules.outputs().get(i));
+      check.pairs.add(new Pair("the result of " + step.name(), results.get(i), spec));
+    }
+    return check;
+  }
+
+  private static Optional<TlaValue> at(Place place, Map<String, TlaValue> state) {
+    Optional<TlaValue> part = Optional.ofNullable(state.get(place.variable()));
+    for (Place.Segment segment : place.path()) {
+      // A projection is a number or a set, so it has no order that could be invented.
+      part =
+          part.flatMap(
+              outer ->
+                  segment instanceof Place.Key key
+                      ? ValueParts.at(outer, List.of(key.text()))
+                      : Optional.empty());
+    }
+    return part;
+  }
+
+  /** Throws if the values, which match those of the spec, do so only because of a conversion. */
+  void requireExactMatch() throws DriverException {
+    for (Pair pair : pairs) {
+      Loss loss = LossyComparison.ofMatch(pair.shown, pair.spec);
+      // The contract of an untyped driver says that a list matches the set of its elements.
+      if (loss != null && (loss != Loss.REPETITION || code.typed().isPresent())) {
+        throw error(pair, loss);
+      }
+    }
+  }
+
+  /** Throws if all differences from the spec's values lie in an order that has no meaning. */
+  void requireRealDifference() throws DriverException {
+    List<Pair> different =
+        pairs.stream().filter(pair -> !pair.shown.logged().matches(pair.spec)).toList();
+    if (!different.isEmpty()
+        && different.stream()
+            .allMatch(pair -> LossyComparison.explainsMismatch(pair.shown, pair.spec))) {
+      throw error(different.getFirst(), Loss.ORDER);
+    }
+  }
+
+  private static DriverException error(Pair pair, Loss loss) {
+    return new DriverException(loss.describe(pair.name, Observations.cut(pair.shown.logged())), "");
+  }
+}

@@ -1,0 +1,348 @@
+package dev.lockstep.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.lockstep.driver.Arguments;
+import dev.lockstep.driver.Driver;
+import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.internal.code.JavaImplementation;
+import dev.lockstep.history.model.Model;
+import dev.lockstep.junit.Calls;
+import dev.lockstep.tlc.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that no exception of the code is lost, and that a driver must show something. */
+@Tag("ci")
+@SuppressWarnings("FutureReturnValueIgnored") // The tests are about futures that nobody reads.
+class LostExceptionTest {
+  private static final Design LEVEL = Design.of("typed/Level.tla");
+
+  /** Correct code, which also does something with its calls in each step. */
+  static class Level implements AutoCloseable {
+    final Calls calls = new Calls();
+    @Variable int level;
+    Consumer<Calls> onRaise = calls -> {};
+    Consumer<Calls> onLower = calls -> {};
+    Consumer<Level> onClose = code -> {};
+
+    @Action(onlyIfAllowed = true)
+    void raise() {
+      level++;
+      onRaise.accept(calls);
+    }
+
+    @Action(onlyIfAllowed = true)
+    void lower() {
+      level--;
+      onLower.accept(calls);
+    }
+
+    @Override
+    public void close() {
+      onClose.accept(this);
+    }
+  }
+
+  private static Drive driver(Consumer<Level> setup) {
+    return LEVEL.driver(
+        () -> {
+          Level code = new Level();
+          setup.accept(code);
+          return code;
+        });
+  }
+
+  private static Result raising(Consumer<Calls> onRaise) {
+    return driver(code -> code.onRaise = onRaise).steps(60).walk();
+  }
+
+  private static Drive closing(IntPredicate leaks) {
+    return driver(
+        code -> code.onClose = last -> assertThat(leaks.test(last.level)).as("a leak").isFalse());
+  }
+
+  private static void crash() {
+    throw new ArithmeticException("planted");
+  }
+
+  private static Callable<Object> blocking(Consumer<InterruptedException> onInterrupt) {
+    return () -> {
+      try {
+        new CountDownLatch(1).await();
+      } catch (InterruptedException e) {
+        onInterrupt.accept(e);
+      }
+      return true;
+    };
+  }
+
+  private static void assertResult(Result result, Verdict verdict, String text) {
+    assertThat(result.toString()).contains(text);
+    assertThat(result.verdict()).as(result.toString()).isEqualTo(verdict);
+  }
+
+  @Test
+  void a_call_whose_failure_is_overwritten_fails_the_step() {
+    assertResult(
+        raising(calls -> calls.start("user", LostExceptionTest::crash)),
+        Verdict.VIOLATED,
+        "the call user failed: java.lang.ArithmeticException");
+  }
+
+  @Test
+  void a_failure_may_be_read_in_a_later_step_than_a_path_reaches() {
+    Result result =
+        driver(
+                code -> {
+                  code.onRaise =
+                      calls -> calls.start("user" + code.level, LostExceptionTest::crash);
+                  code.onLower = calls -> calls.result("user" + (code.level + 1));
+                })
+            .run();
+
+    result.assertHolds();
+    assertThat(result.warnings()).isEmpty();
+  }
+
+  @Test
+  void an_unread_failure_of_a_task_is_inconclusive() {
+    Runnable crash = LostExceptionTest::crash;
+    Callable<Object> declared =
+        () -> {
+          throw new IOException("planted");
+        };
+
+    assertResult(
+        raising(calls -> calls.start("user", declared)),
+        Verdict.INCONCLUSIVE,
+        "the call user failed");
+    assertResult(
+        raising(calls -> calls.executor().submit(crash)),
+        Verdict.INCONCLUSIVE,
+        "a submitted task failed");
+    assertResult(
+        raising(calls -> calls.scheduler().schedule(crash, 0, TimeUnit.SECONDS)),
+        Verdict.INCONCLUSIVE,
+        "a scheduled task failed");
+    assertResult(
+        raising(
+            calls -> {
+              calls.scheduler().scheduleAtFixedRate(crash, 1, 1, TimeUnit.SECONDS);
+              calls.advance(Duration.ofSeconds(1));
+            }),
+        Verdict.INCONCLUSIVE,
+        "a periodic task failed");
+  }
+
+  @Test
+  void reading_a_future_or_interrupting_a_task_loses_nothing() {
+    raising(
+            calls -> {
+              calls.executor().submit(LostExceptionTest::crash).exceptionNow();
+              var executor = calls.executor();
+              executor.submit(() -> new CompletableFuture<>().get());
+              executor.shutdownNow();
+            })
+        .assertHolds();
+  }
+
+  @Test
+  void the_interruption_at_the_end_of_a_path_is_no_failure() {
+    raising(
+            calls -> {
+              CyclicBarrier barrier = new CyclicBarrier(3);
+              calls.start("first", () -> barrier.await());
+              calls.start("second", () -> barrier.await());
+              calls.start(
+                  "third",
+                  blocking(
+                      cause -> {
+                        throw new IllegalStateException(cause);
+                      }));
+            })
+        .assertHolds();
+  }
+
+  @Test
+  void a_call_may_fail_only_when_its_path_ends() {
+    assertResult(
+        raising(calls -> calls.start("user", blocking(cause -> crash()))),
+        Verdict.INCONCLUSIVE,
+        "planted");
+    assertResult(
+        raising(
+            calls ->
+                calls.start(
+                    "user",
+                    blocking(
+                        cause -> {
+                          throw new AssertionError("planted");
+                        }))),
+        Verdict.VIOLATED,
+        "planted");
+  }
+
+  @Test
+  void a_failure_of_close_fails_the_path_that_it_ends() {
+    assertResult(closing(level -> true).run(), Verdict.VIOLATED, "a leak");
+    assertResult(closing(level -> true).steps(5).walk(), Verdict.VIOLATED, "a leak");
+    assertResult(closing(level -> level == 2).replay("Raise", "Raise"), Verdict.VIOLATED, "a leak");
+    closing(level -> level == 2).replay("Raise").assertHolds();
+  }
+
+  @Test
+  void close_is_not_blamed_for_an_executor_that_lockstep_has_closed() {
+    driver(code -> code.onClose = last -> last.calls.executor().execute(() -> {}))
+        .run()
+        .assertHolds();
+  }
+
+  static class Empty {
+    @Action
+    void raise() {}
+
+    @Action
+    void lower() {}
+  }
+
+  static class BlackBox {
+    private int level;
+
+    @Action
+    boolean raise() {
+      return level < 2 && ++level > 0;
+    }
+
+    @Action
+    boolean lower() {
+      return level > 0 && --level >= 0;
+    }
+  }
+
+  @Test
+  void a_driver_must_show_a_variable_or_an_answer() {
+    assertResult(LEVEL.drive(Empty::new), Verdict.INCONCLUSIVE, "shows no variable");
+    assertResult(
+        LEVEL.driver(Empty::new).steps(20).walk(), Verdict.INCONCLUSIVE, "shows no variable");
+    assertResult(
+        LEVEL.driver(Empty::new).replay("Raise"), Verdict.INCONCLUSIVE, "shows no variable");
+    LEVEL.drive(BlackBox::new).assertHolds();
+    LEVEL.driver(BlackBox::new).steps(50).walk().assertHolds();
+  }
+
+  /** Code that keeps its state in a field of the JDK, whose packages are not open. */
+  static class Inheriting extends AtomicInteger {
+    void raise() {
+      incrementAndGet();
+    }
+  }
+
+  @Test
+  void a_field_in_a_closed_package_is_an_error_that_names_the_package(@TempDir Path folder)
+      throws IOException {
+    Path spec =
+        Files.writeString(
+            folder.resolve("Flag.tla"),
+            """
+            ---- MODULE Flag ----
+            VARIABLE value
+            Init == value = 0
+            Raise == value' = 1
+            Next == Raise
+            ====
+            """);
+    Files.writeString(folder.resolve("Flag.cfg"), "INIT Init NEXT Next\n");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Design.ofFile(spec).drive(Inheriting::new))
+        .withMessageContaining("--add-opens java.base/java.util.concurrent.atomic=ALL-UNNAMED");
+  }
+
+  @Test
+  void a_failure_to_close_an_untyped_driver_is_thrown() {
+    Driver driver =
+        new Driver() {
+          @Override
+          public void init(Setup setup) {}
+
+          @Override
+          public boolean step(String action, Arguments arguments) {
+            return true;
+          }
+
+          @Override
+          public Map<String, ?> observe() {
+            return Map.of();
+          }
+
+          @Override
+          public void close() {
+            crash();
+          }
+        };
+    JavaImplementation code = new JavaImplementation(() -> driver, Duration.ofMinutes(1));
+    assertThat(code.unsupported()).isEmpty();
+
+    assertThatIllegalStateException()
+        .isThrownBy(code::close)
+        .withCauseInstanceOf(ArithmeticException.class);
+  }
+
+  /** Runs a task and drops its exception, as a pool does. */
+  private static void swallowing(Runnable task) {
+    CompletableFuture.runAsync(task, Runnable::run);
+  }
+
+  private static Result recordCalls(Runnable second) {
+    return LEVEL
+        .strict()
+        .record(
+            log -> {
+              log.begin("Raise").run(() -> {});
+              swallowing(() -> log.begin("Lower").run(second));
+            });
+  }
+
+  private static Result recordHistory(Runnable second) {
+    return HistoryCheck.of(Model.REGISTER)
+        .strict()
+        .record(
+            history -> {
+              history.run("write", 1, () -> {});
+              history.call("read", null, () -> 1);
+              swallowing(() -> history.run("write", 2, second));
+            });
+  }
+
+  @Test
+  void strict_passes_recorded_calls_unless_one_throws() {
+    recordCalls(() -> {}).assertHolds();
+    recordHistory(() -> {}).assertHolds();
+    assertResult(recordCalls(LostExceptionTest::crash), Verdict.INCONCLUSIVE, "planted");
+    assertResult(
+        recordCalls(
+            () -> {
+              throw new AssertionError("planted");
+            }),
+        Verdict.INCONCLUSIVE,
+        "planted");
+    assertResult(recordHistory(LostExceptionTest::crash), Verdict.INCONCLUSIVE, "planted");
+  }
+}
