@@ -6,8 +6,8 @@ import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ParameterValues;
 import dev.lockstep.driver.internal.ShownValue;
-import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.lang.reflect.AnnotatedElement;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 
 /**
  * The method of a driver for one action, which has been checked against the action's parameters.
@@ -27,11 +26,13 @@ final class ActionBinding {
   record Declaration(
       String name,
       List<String> returns,
+      List<String> choices,
       String absent,
       List<Class<? extends Throwable>> refusedBy,
       boolean onlyIfAllowed,
       boolean isQuery) {
-    static final Declaration DEFAULT = new Declaration("", List.of(), "", List.of(), false, false);
+    static final Declaration DEFAULT =
+        new Declaration("", List.of(), List.of(), "", List.of(), false, false);
 
     static Optional<Declaration> of(AnnotatedElement member) {
       Action action = member.getAnnotation(Action.class);
@@ -41,6 +42,7 @@ final class ActionBinding {
             new Declaration(
                 query.value(),
                 List.of(query.returns()),
+                List.of(query.choices()),
                 query.absent(),
                 List.of(query.refusedBy()),
                 query.onlyIfAllowed(),
@@ -52,6 +54,7 @@ final class ActionBinding {
               new Declaration(
                   action.value(),
                   List.of(action.returns()),
+                  List.of(action.choices()),
                   action.absent(),
                   List.of(action.refusedBy()),
                   action.onlyIfAllowed(),
@@ -72,12 +75,13 @@ final class ActionBinding {
   private final DriverMethod method;
   private final Declaration declared;
   private final ObservedValues values;
+  private final ActionSignature signature;
   private final List<String> outputs;
   private final ActionRules rules;
   private final boolean returnsBoolean;
 
   /**
-   * Binds a method to an action with the given parameters.
+   * Binds a method to an action.
    *
    * @throws IllegalArgumentException if they do not fit
    */
@@ -85,46 +89,31 @@ final class ActionBinding {
       Class<?> driver,
       Method method,
       Declaration declared,
-      List<String> parameters,
+      Operator action,
       ObservedValues values) {
     this.name = DriverMethod.describe(method);
-    this.method = new DriverMethod(method, new ParameterValues(values, driver));
+    this.signature = new ActionSignature(method, declared, action);
+    this.method =
+        new DriverMethod(method, new ParameterValues(values, driver), signature.hasAllChoices());
     this.declared = declared;
     this.values = values;
-    int arity = method.getParameterCount();
-    this.outputs =
-        declared.returns().isEmpty()
-            ? parameters.stream().skip(arity).toList()
-            : declared.returns();
-    List<String> inputs = parameters.stream().filter(each -> !outputs.contains(each)).toList();
-    Class<?> result = method.getReturnType();
-    this.returnsBoolean = result == boolean.class;
-    boolean isVoid = result == void.class;
-    String inSpec = "the action has the parameters (" + String.join(", ", parameters) + ")";
-    Design.require(parameters.containsAll(outputs), "it returns " + outputs + ", but " + inSpec);
-    Design.require(
-        inputs.size() == arity && (outputs.isEmpty() || !isVoid),
-        "it has " + Texts.count(arity, "parameter") + ", but " + inSpec);
-    Design.require(!isVoid || !declared.isQuery(), "a query must return a value");
-    Design.require(
-        !outputs.isEmpty() || isVoid || result == boolean.class || result == Boolean.class,
-        "its result would not be compared, because "
-            + inSpec
-            + "; add one for the result, or return void or boolean");
-    List<String> names = Stream.of(method.getParameters()).map(each -> each.getName()).toList();
-    Design.require(
-        names.equals(inputs) || !names.containsAll(inputs),
-        "its parameters are in another order: " + inSpec);
+    this.outputs = signature.outputs();
+    this.returnsBoolean = method.getReturnType() == boolean.class;
     this.rules =
         new ActionRules(
-            outputs.stream().map(parameters::indexOf).toList(),
-            !isVoid,
+            signature.outputPositions(),
+            method.getReturnType() != void.class,
             declared.isQuery() || !outputs.isEmpty(),
             declared.onlyIfAllowed());
   }
 
   ActionRules rules() {
     return rules;
+  }
+
+  /** Returns the choices whose values follow the action's arguments in a step. */
+  List<String> choices() {
+    return signature.declaredChoices();
   }
 
   /** Checks that the method can receive the arguments of a step. */

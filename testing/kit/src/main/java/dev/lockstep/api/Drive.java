@@ -329,8 +329,6 @@ public final class Drive {
   }
 
   private TypedDriver driver(BoundedModel model, Settings settings) {
-    Map<String, String> exempt = new TreeMap<>(settings.unsupported);
-    settings.declared.needingNoCall().forEach(action -> exempt.put(action, "internal"));
     return new TypedDriver(
         factory,
         model.spec(),
@@ -338,7 +336,7 @@ public final class Drive {
             model.texts(),
             settings.timeOrigin,
             settings.absent.map(text -> StepScript.parseValue(text, model.spec().modelValues()))),
-        exempt);
+        settings.unsupported);
   }
 
   private Result resultOf(String verb, DriveResult found) throws SpecException {

@@ -5,8 +5,10 @@ import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.ClosedPackages;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.StepScript;
+import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.junit.Calls;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -39,18 +41,28 @@ final class DriverClass {
   private final Class<?> type;
   private final Spec spec;
   private final ObservedValues values;
-  private final Set<String> unbound;
+  private final ActionTree tree;
+
+  /** The operators that a member was meant to take, even if it does not fit. */
+  private final Set<String> claimed = new TreeSet<>();
 
   /**
    * Binds the members of a class and of its supertypes.
    *
+   * @param exempt the operators that need no method
+   * @param unsupported those among them that the driver cannot cause
    * @throws AdapterException with all the ways in which the class does not fit the spec
    */
-  DriverClass(Class<?> type, Spec spec, ObservedValues values, Set<String> unsupported) {
+  DriverClass(
+      Class<?> type,
+      Spec spec,
+      ObservedValues values,
+      Set<String> exempt,
+      Set<String> unsupported) {
     this.type = type;
     this.spec = spec;
     this.values = values;
-    this.unbound = new TreeSet<>(spec.actionLabels());
+    this.tree = new ActionTree(spec);
     Set<String> problems = new TreeSet<>();
     Set<List<Object>> overridden = new HashSet<>();
     List<AccessibleObject> members =
@@ -65,6 +77,8 @@ final class DriverClass {
                         .sorted(Comparator.comparing(member -> ((Member) member).isSynthetic())))
             .toList();
     byName = members.stream().noneMatch(DriverClass::isAnnotated);
+    Set<String> selected =
+        byName ? tree.select(namedActions(members), exempt, unsupported) : Set.of();
     for (AccessibleObject member : members) {
       if (member instanceof Field field
           && field.getType() == Calls.class
@@ -83,7 +97,7 @@ final class DriverClass {
         if (!byName) {
           bind(member);
         } else if (member.trySetAccessible()) {
-          bindByName((Member) member, unsupported);
+          bindByName((Member) member, selected);
         } else if (member instanceof Field field && !Modifier.isStatic(field.getModifiers())) {
           // Subclasses come first, so a field of theirs has already taken the variable.
           boolean isNeeded =
@@ -98,18 +112,62 @@ final class DriverClass {
         problems.add(DriverMethod.describe((Member) member) + ": " + e.getMessage());
       }
     }
-    unbound.removeAll(unsupported);
-    for (String action : unbound) {
-      problems.add(
-          "no method takes the action %s(%s): add an @Action, or call unsupported(\"%1$s\", reason)"
-              .formatted(action, String.join(", ", parameters(action))));
+    Set<String> bound = new TreeSet<>(claimed);
+    bound.addAll(exempt);
+    Set<String> labels = tree.labels(bound);
+    for (String action : claimed) {
+      if (!labels.contains(action) && !byName && !tree.isOptional(action)) {
+        problems.add("other methods take all steps of %s: remove its method".formatted(action));
+      }
     }
     if (!problems.isEmpty()) {
-      throw new AdapterException(
-          "%s does not fit %s:\n  %s"
-                  .formatted(type.getName(), spec.module(), String.join("\n  ", problems))
-              + (byName ? "\n" + ADVICE : ""));
+      labels.removeIf(label -> bound.contains(label) || tree.isOptional(label));
+      throw new AdapterException(describeMisfit(problems, labels));
     }
+  }
+
+  /** Returns the error for a class that has some problems, and no methods for some actions. */
+  String describeMisfit(Set<String> problems, Set<String> missing) {
+    Set<String> lines = new TreeSet<>(problems);
+    for (String action : missing) {
+      lines.add(
+          "no method takes the action %s: add an @Action, or call unsupported(\"%s\", reason)%s"
+              .formatted(tree.signature(action), action, tree.alternatives(action)));
+    }
+    return "%s does not fit %s:\n  %s"
+            .formatted(type.getName(), spec.module(), String.join("\n  ", lines))
+        + (byName ? "\n" + ADVICE : "");
+  }
+
+  /** Returns the operators after which the methods of a class without annotations are named. */
+  private Set<String> namedActions(List<AccessibleObject> members) {
+    Set<String> names = new HashSet<>();
+    for (AccessibleObject member : members) {
+      if (member instanceof Method method && mayBeAction(method) && method.trySetAccessible()) {
+        action(method.getName()).ifPresent(names::add);
+      }
+    }
+    return names;
+  }
+
+  private static boolean mayBeAction(Method method) {
+    return (method.getModifiers() & (Modifier.STATIC | Modifier.PRIVATE)) == 0
+        && method.getDeclaringClass() != Object.class;
+  }
+
+  /** Returns the operator that a name stands for. It may omit the instance if that is clear. */
+  private Optional<String> action(String name) {
+    return ObservedValues.named(name, tree.names(Operator::isReleasedLabel))
+        .or(() -> ObservedValues.named(name, tree.names(any -> true)))
+        .or(
+            () -> {
+              Set<String> qualified =
+                  tree.names(
+                      each ->
+                          ObservedValues.named(name, Set.of(ActionTree.lastPart(each.name())))
+                              .isPresent());
+              return qualified.size() == 1 ? qualified.stream().findFirst() : Optional.empty();
+            });
   }
 
   private static boolean isHidden(Method method, Set<List<Object>> overridden) {
@@ -154,22 +212,24 @@ final class DriverClass {
   }
 
   private void bind(Method method, ActionBinding.Declaration declared) {
-    String name = find("action", declared.name(), method, spec.actionLabels());
-    Design.require(unbound.remove(name), "another method also takes " + name);
+    String given = declared.name().isEmpty() ? method.getName() : declared.name();
+    String name =
+        action(given).orElseThrow(() -> unknown("action", given, tree.names(Operator::isLabel)));
+    Design.require(claimed.add(name), "another method also takes " + name);
     actions.put(
         name,
-        new ActionBinding(type, method, declared, parameters(name), conversion(declared.absent())));
+        new ActionBinding(type, method, declared, tree.get(name), conversion(declared.absent())));
   }
 
   /** Binds a method that is named after an action, or a field that is named after a variable. */
-  private void bindByName(Member member, Set<String> unsupported) {
+  private void bindByName(Member member, Set<String> selected) {
     if (Modifier.isStatic(member.getModifiers()) || member.getDeclaringClass() == Object.class) {
       return;
     }
     if (member instanceof Method method) {
-      ObservedValues.named(member.getName(), spec.actionLabels())
-          .filter(name -> !unsupported.contains(name) && !Modifier.isPrivate(method.getModifiers()))
-          .ifPresent(name -> bind(method, ActionBinding.Declaration.DEFAULT));
+      if (mayBeAction(method) && action(method.getName()).filter(selected::contains).isPresent()) {
+        bind(method, ActionBinding.Declaration.DEFAULT);
+      }
     } else {
       ObservedValues.named(member.getName(), spec.variables())
           .ifPresent(name -> bind(name, member, /* absent= */ ""));
@@ -181,10 +241,6 @@ final class DriverClass {
         .anyMatch(member::isAnnotationPresent);
   }
 
-  private List<String> parameters(String action) {
-    return spec.actions().getOrDefault(action, List.of());
-  }
-
   private ObservedValues conversion(String absent) {
     return absent.isEmpty()
         ? values
@@ -193,12 +249,13 @@ final class DriverClass {
 
   private static String find(String kind, String given, Member member, Collection<String> known) {
     String name = given.isEmpty() ? member.getName() : given;
-    Optional<String> found = ObservedValues.named(name, known);
-    if (found.isPresent()) {
-      return found.get();
-    }
+    return ObservedValues.named(name, known).orElseThrow(() -> unknown(kind, name, known));
+  }
+
+  private static IllegalArgumentException unknown(
+      String kind, String name, Collection<String> known) {
     String hint = Nearest.to(name, known).map(near -> " (did you mean " + near + "?)").orElse("");
-    throw new IllegalArgumentException(
+    return new IllegalArgumentException(
         "the spec has no %s %s%s; it has %s".formatted(kind, name, hint, String.join(", ", known)));
   }
 }

@@ -2,12 +2,17 @@ package dev.lockstep.api;
 
 import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.ParameterValues;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.value.TlaValue;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +21,20 @@ import org.jspecify.annotations.Nullable;
 final class DriverMethod {
   private final Method method;
   private final List<Function<TlaValue, ?>> parameters = new ArrayList<>();
+  private final boolean takesNull;
 
   DriverMethod(Method method, ParameterValues values) {
+    this(method, values, /* takesNull= */ false);
+  }
+
+  /**
+   * Prepares the conversion of the method's parameters.
+   *
+   * @param takesNull whether null can stand for a choice that a step does not make
+   */
+  DriverMethod(Method method, ParameterValues values, boolean takesNull) {
     this.method = method;
+    this.takesNull = takesNull;
     Stream.of(method.getGenericParameterTypes()).forEach(type -> parameters.add(values.to(type)));
   }
 
@@ -26,11 +42,14 @@ final class DriverMethod {
     return parameters.size();
   }
 
-  Object[] convert(List<TlaValue> values) {
-    Object[] arguments = new Object[parameters.size()];
+  @Nullable Object[] convert(List<TlaValue> values) {
+    @Nullable Object[] arguments = new Object[parameters.size()];
     for (int i = 0; i < arguments.length; i++) {
       try {
-        arguments[i] = parameters.get(i).apply(values.get(i));
+        arguments[i] =
+            values.get(i).equals(ActionNames.NO_CHOICE)
+                ? noChoice(method.getParameterTypes()[i])
+                : parameters.get(i).apply(values.get(i));
       } catch (RuntimeException e) {
         throw new AdapterException(
             "parameter %d of %s cannot receive %s: %s"
@@ -39,6 +58,20 @@ final class DriverMethod {
       }
     }
     return arguments;
+  }
+
+  private @Nullable Object noChoice(Class<?> type) {
+    Object empty =
+        Map.of(
+                Optional.class, Optional.empty(),
+                OptionalInt.class, OptionalInt.empty(),
+                OptionalLong.class, OptionalLong.empty())
+            .get(type);
+    Design.require(
+        empty != null || (takesNull && !type.isPrimitive()),
+        "a branch of the action does not make this choice; give each choice a parameter of the"
+            + " type Optional");
+    return empty;
   }
 
   /** Calls the method, and throws what it throws. */

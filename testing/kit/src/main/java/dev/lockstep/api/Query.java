@@ -24,10 +24,19 @@ public @interface Query {
   String value() default "";
 
   /**
-   * Returns the names of the action's parameters that the method returns instead of receiving. By
-   * default these are the last ones. Several are returned as a record with these names.
+   * Returns the names of the action's parameters or choices that the method returns instead of
+   * receiving. By default these are the last ones. Several are returned as a record with these
+   * names.
    */
   String[] returns() default {};
+
+  /**
+   * Returns the names of the values that the action chooses with {@code \E} and that the method
+   * receives after the action's arguments. By default these are the first ones in the spec, as many
+   * as the method has further parameters. The name {@code "_"} says that the code makes the other
+   * choices itself, so that their untaken steps cause no warning.
+   */
+  String[] choices() default {};
 
   /**
    * Returns the spec's value for null and an empty {@code Optional}, such as {@code "0"} or {@code

@@ -34,6 +34,7 @@ final class TypedDriver implements Driver, TypedSteps {
   private final ObservedValues values;
   private final Map<String, String> unsupported;
   private final Map<Class<?>, DriverClass> classes = new HashMap<>();
+  private Set<String> exempt = Set.of();
   private Set<ActionCall> expected = Set.of();
   private Map<String, TlaValue> start = Map.of();
   private ActionBinding.Outputs returned = ActionBinding.Outputs.NONE;
@@ -51,6 +52,35 @@ final class TypedDriver implements Driver, TypedSteps {
     this.spec = spec;
     this.values = values;
     this.unsupported = unsupported;
+  }
+
+  @Override
+  public void exempt(Set<String> actions) {
+    exempt = actions;
+  }
+
+  @Override
+  public Map<String, List<String>> actionsWithChoices() {
+    Map<String, List<String>> choices = new HashMap<>();
+    if (members != null) {
+      members.actions.forEach((action, method) -> choices.put(action, method.choices()));
+    }
+    return choices;
+  }
+
+  @Override
+  public String describeMissing(Set<String> actions) {
+    return members().describeMisfit(Set.of(), actions);
+  }
+
+  @Override
+  public boolean canReceive(ActionCall call) {
+    try {
+      action(call.name()).check(call);
+      return true;
+    } catch (AdapterException e) {
+      return false;
+    }
   }
 
   @Override
@@ -74,7 +104,8 @@ final class TypedDriver implements Driver, TypedSteps {
     isInitial = true;
     members =
         classes.computeIfAbsent(
-            created.getClass(), type -> new DriverClass(type, spec, values, unsupported.keySet()));
+            created.getClass(),
+            type -> new DriverClass(type, spec, values, exempt, unsupported.keySet()));
     expected.forEach(call -> action(call.name()).check(call));
     expected = Set.of();
     for (Map.Entry<String, VariableBinding> variable : members().variables.entrySet()) {
@@ -197,7 +228,12 @@ final class TypedDriver implements Driver, TypedSteps {
   }
 
   private ActionBinding action(String name) {
-    return Objects.requireNonNull(members().actions.get(name), name);
+    ActionBinding binding = members().actions.get(name);
+    if (binding == null) {
+      // The factory has returned another class than for the first path.
+      throw new AdapterException(describeMissing(Set.of(name)));
+    }
+    return binding;
   }
 
   private DriverClass members() {

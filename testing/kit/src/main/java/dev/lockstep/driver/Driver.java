@@ -1,6 +1,7 @@
 package dev.lockstep.driver;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +61,17 @@ public interface Driver extends AutoCloseable {
    */
   default Optional<Collection<Step>> enabled() throws Exception {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the actions that this driver takes, which may be any operators that the next-state
+   * relation reaches. Each has the names of the values that it chooses with {@code \E} and that
+   * {@link #step} receives after the action's own arguments. A choice that a step does not make is
+   * the string {@code "-"}. The name {@code "_"} says that the code makes the other choices itself.
+   * By default the map is empty, and Lockstep finds out which labels of the spec the driver knows.
+   */
+  default Map<String, List<String>> actionsWithChoices() {
+    return Map.of();
   }
 
   /**

@@ -12,6 +12,8 @@ import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.names.ActionNames;
+import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.value.TlaValue;
@@ -20,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -59,10 +62,59 @@ public final class BoundedModel implements AutoCloseable {
       throws SpecException {
     this.name = name;
     this.source = source;
-    this.spec = SymmetryPolicy.loadWithoutIfAffordable(source);
+    this.spec = withReleasedLabels(SymmetryPolicy.loadWithoutIfAffordable(source));
     this.protocol = protocol;
-    this.unbounded = unbounded(source);
+    this.unbounded = unbounded(source).map(BoundedModel::withReleasedLabels);
     this.files = files;
+  }
+
+  private BoundedModel(BoundedModel model, Spec spec, Optional<Spec> unbounded) {
+    this.name = model.name;
+    this.source = model.source;
+    this.spec = spec;
+    this.protocol = model.protocol;
+    this.unbounded = unbounded;
+    this.files = model.files;
+  }
+
+  /** Keeps the names of steps on which the existing readers of paths depend. */
+  private static Spec withReleasedLabels(Spec spec) {
+    ActionNames names = ActionNames.of(spec);
+    Map<String, List<String>> labels = new TreeMap<>();
+    names.operators().values().stream()
+        .filter(Operator::isReleasedLabel)
+        .forEach(label -> labels.put(label.name(), List.of()));
+    return labels.keySet().equals(spec.actionLabels()) ? spec : names.view(labels);
+  }
+
+  /**
+   * Returns a view of this model in which the given operators label their steps. The view is valid
+   * until this model is closed, and must not be closed itself.
+   *
+   * @param actions operators that the next-state relation reaches, each with the names of the
+   *     values that it chooses with {@code \E} and that are appended to its arguments
+   * @param leftOut the labels whose steps the view omits
+   */
+  public BoundedModel withActions(Map<String, List<String>> actions, Set<String> leftOut) {
+    ActionNames names = ActionNames.of(spec);
+    // If only the module with the bounds has an operator, the other cannot judge its steps.
+    Optional<ActionNames> outside =
+        unbounded
+            .map(ActionNames::of)
+            .filter(
+                other ->
+                    actions.entrySet().stream()
+                        .allMatch(action -> canLabel(other, action.getKey(), action.getValue())));
+    return new BoundedModel(
+        this, names.view(actions, leftOut), outside.map(other -> other.view(actions, leftOut)));
+  }
+
+  private boolean canLabel(ActionNames other, String action, List<String> choices) {
+    Operator there = other.operators().get(action);
+    Operator here = ActionNames.of(spec).operators().get(action);
+    return there == null
+        ? here == null || (here.isReleasedLabel() && choices.isEmpty())
+        : there.choices().containsAll(choices);
   }
 
   /**

@@ -31,6 +31,10 @@ public enum DriveCode implements Diagnostic.Code {
   IMPOSSIBLE_ACTION,
   /** The model has steps of an action, but the code took none of them. */
   UNTAKEN_ACTION,
+  /** Some steps stayed untaken, because the code is not told what an action chooses. */
+  UNTOLD_CHOICE,
+  /** Some calls that no state allows were not tried, or had no clear answer. */
+  UNTRIED_ARGUMENTS,
   /** The answers to steps that change nothing do not show that the code follows the spec. */
   UNCONFIRMED_READ,
   /** The end of a scenario was not replayed. */

@@ -2,6 +2,7 @@ package dev.lockstep.driver.internal;
 
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.internal.definitions.LiteralParser;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  * A run in a notation that is short enough to paste into a test. Each line has steps in TLA+ syntax
  * that are separated by semicolons, and may begin with a number of repetitions, as in {@code 128 *
  * Put(a, 'x'); Ack}. Strings have single or double quotes. The line {@code #3} selects the third
- * initial state.
+ * initial state. The argument {@code -} is a choice that the step does not make.
  *
  * @param start the index of the initial state
  */
@@ -100,6 +101,11 @@ public record StepScript(int start, List<ActionCall> calls) {
 
   private static ActionCall call(LiteralParser parser) {
     return new ActionCall(
-        parser.next(), parser.skip("(") ? parser.list(parser::value, ",", ")") : List.of());
+        parser.next(),
+        parser.skip("(") ? parser.list(() -> argument(parser), ",", ")") : List.of());
+  }
+
+  private static TlaValue argument(LiteralParser parser) {
+    return parser.skip(ActionNames.NO_CHOICE.toString()) ? ActionNames.NO_CHOICE : parser.value();
   }
 }

@@ -14,6 +14,15 @@ import java.util.Set;
  * their arguments as TLA+ values.
  */
 public interface TypedSteps {
+  /** Announces the actions that need no method, before the first path. */
+  void exempt(Set<String> actions);
+
+  /** Returns the error for actions that need a method but have none. */
+  String describeMissing(Set<String> actions);
+
+  /** Returns whether the parameters of an action's method can represent the arguments of a call. */
+  boolean canReceive(ActionCall call);
+
   /**
    * Announces the steps of the model, so that their arguments can be checked before the first step.
    */

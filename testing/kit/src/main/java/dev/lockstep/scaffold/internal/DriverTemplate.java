@@ -109,6 +109,10 @@ public final class DriverTemplate {
             : action.name() + "(" + String.join(", ", parameters) + ")",
         "example",
         action.example().map(example -> ", for example with " + example).orElse(""),
+        "choices",
+        action.choices().stream()
+            .map(choice -> '"' + choice + '"')
+            .collect(Collectors.joining(", ")),
         "parameters",
         language.parameters(action),
         "arguments",

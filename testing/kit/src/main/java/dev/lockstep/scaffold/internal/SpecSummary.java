@@ -1,5 +1,6 @@
 package dev.lockstep.scaffold.internal;
 
+import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionFilter;
@@ -7,6 +8,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
+import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -64,6 +66,8 @@ public record SpecSummary(
   /**
    * An action.
    *
+   * @param parameters the action's own parameters, and then its choices
+   * @param choices the values that it chooses with {@code \E}, if they decide the next state
    * @param example arguments with which the action was taken, as JSON; absent if it has none, if it
    *     was not taken in the explored states, or if they are too long
    * @param aliases operators that are defined as this action with certain arguments; their steps
@@ -74,12 +78,14 @@ public record SpecSummary(
   public record Action(
       String name,
       List<Parameter> parameters,
+      List<String> choices,
       Optional<String> example,
       Set<String> aliases,
       boolean isWithoutName) {
     /** Copies the parameters and the names. */
     public Action {
       parameters = List.copyOf(parameters);
+      choices = List.copyOf(choices);
       aliases = Collections.unmodifiableSet(new TreeSet<>(aliases));
     }
   }
@@ -93,7 +99,14 @@ public record SpecSummary(
   public record Variable(String name, String first, Optional<String> later) {}
 
   /** Summarises a model by exploring its first states. */
-  public static SpecSummary of(BoundedModel model) throws SpecException {
+  public static SpecSummary of(BoundedModel unlabelled) throws SpecException {
+    ActionTree tree = new ActionTree(unlabelled.spec());
+    Map<String, List<String>> choices = ActionTree.withoutChoices(tree.names(Operator::isLabel));
+    Set<String> leftOut = tree.names(action -> tree.isWithoutCode(action.name()));
+    InitialRegion plain = new InitialRegion(unlabelled.withActions(choices, leftOut));
+    plain.withSeveralTargets.forEach(name -> choices.put(name, tree.get(name).choices()));
+    plain.withoutName.stream().filter(name -> !plain.changing.contains(name)).forEach(leftOut::add);
+    BoundedModel model = unlabelled.withActions(choices, leftOut);
     Spec spec = model.spec();
     InitialRegion region = new InitialRegion(model);
     Set<String> names = new LinkedHashSet<>(region.calls.keySet());
@@ -101,7 +114,9 @@ public record SpecSummary(
     return new SpecSummary(
         model.unbounded().module(),
         constants(model),
-        names.stream().map(name -> action(spec, name, region)).toList(),
+        names.stream()
+            .map(name -> action(spec, name, choices.getOrDefault(name, List.of()), region))
+            .toList(),
         spec.variables().stream().map(name -> variable(name, region.states)).toList());
   }
 
@@ -112,6 +127,8 @@ public record SpecSummary(
     final Map<String, List<ActionCall>> calls = new LinkedHashMap<>();
     final Map<String, Set<String>> callers = new HashMap<>();
     final Set<String> withoutName = new HashSet<>();
+    final Set<String> changing = new HashSet<>();
+    final Set<String> withSeveralTargets = new HashSet<>();
 
     InitialRegion(BoundedModel model) throws SpecException {
       Spec spec = model.spec();
@@ -120,10 +137,17 @@ public record SpecSummary(
       states.forEach(state -> known.add(state.fingerprint()));
       for (int next = 0; next < Math.min(states.size(), MAX_STATES); next++) {
         SpecState state = states.get(next);
+        Set<ActionCall> taken = new HashSet<>();
         for (SpecStep step : spec.successors(state, ActionFilter.ALL)) {
           String name = step.action().name();
           if (step.calls().size() == 1) {
             withoutName.add(name);
+          }
+          if (!step.target().equals(state)) {
+            changing.add(name);
+          }
+          if (!taken.add(step.action())) {
+            withSeveralTargets.add(name);
           }
           calls.computeIfAbsent(name, any -> new ArrayList<>()).add(step.action());
           callers.computeIfAbsent(name, any -> new TreeSet<>()).addAll(callers(step));
@@ -158,7 +182,7 @@ public record SpecSummary(
     return parameters.subList(0, size);
   }
 
-  private static Action action(Spec spec, String name, InitialRegion region) {
+  private static Action action(Spec spec, String name, List<String> choices, InitialRegion region) {
     List<ActionCall> taken = region.calls.getOrDefault(name, List.of());
     List<String> parameters = parameters(spec, name, taken);
     List<Parameter> kinds = new ArrayList<>();
@@ -172,6 +196,7 @@ public record SpecSummary(
     return new Action(
         name,
         kinds,
+        choices,
         taken.stream()
             .filter(call -> !call.arguments().isEmpty())
             .map(

@@ -16,7 +16,9 @@ import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.WarningPrinter;
+import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
 import dev.lockstep.paths.Covering;
@@ -30,7 +32,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -90,6 +95,14 @@ public final class PathsCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}, which follows the order of the spec).")
   long seed;
 
+  @Option(
+      names = "--action",
+      paramLabel = "NAME[:CHOICE,...]",
+      description =
+          "Name steps after this operator, which may stand anywhere below Next, and append the"
+              + " values that it chooses with \\E to their arguments. May be repeated.")
+  List<String> actions = List.of();
+
   @Option(names = "--out", paramLabel = "FILE", description = "Write the runs to FILE.")
   Optional<Path> out = Optional.empty();
 
@@ -103,7 +116,8 @@ public final class PathsCommand implements Callable<Integer> {
     OutputFile.check(out);
     output.phases().begin(Activity.LOADING);
     try (GracefulStop interruption = GracefulStop.watch();
-        BoundedModel model = input.load(protocol)) {
+        BoundedModel loaded = input.load(protocol)) {
+      BoundedModel model = labelled(loaded);
       output.phases().begin("the states were explored");
       StateGraph graph;
       Covering covering;
@@ -135,6 +149,24 @@ public final class PathsCommand implements Callable<Integer> {
       show(model, covering, assessment);
       return Verdicts.of(assessment.outcome()).exitCode();
     }
+  }
+
+  private BoundedModel labelled(BoundedModel model) throws InputException {
+    if (actions.isEmpty()) {
+      return model;
+    }
+    Map<String, List<String>> given = new TreeMap<>();
+    for (String action : actions) {
+      List<String> words = List.of(action.strip().split("\\s*[:,]\\s*", -1));
+      given.put(words.getFirst(), words.subList(1, words.size()));
+    }
+    try {
+      new ActionTree(model.spec()).check("--action", given);
+    } catch (DriverException e) {
+      throw InputException.from(e).hint(e.hint());
+    }
+    given.replaceAll((action, choices) -> ActionTree.appended(choices));
+    return model.withActions(given, Set.of());
   }
 
   /**

@@ -23,6 +23,9 @@ final class AdapterResponse {
   /** The protocol version, in the response to hello. */
   Optional<Long> version = Optional.empty();
 
+  /** The actions that the command takes, with their choices, in the response to hello. */
+  final SortedMap<String, List<String>> actions = new TreeMap<>();
+
   /** The actions that the command cannot trigger, with reasons, in the response to hello. */
   final SortedMap<String, String> unsupported = new TreeMap<>();
 
@@ -78,6 +81,14 @@ final class AdapterResponse {
     switch (field) {
       case "lockstep-drive" -> version = Optional.of(line.integer(field));
       case "name" -> line.string(field);
+      case "actions" ->
+          line.object(
+              field,
+              action -> {
+                List<String> choices = new ArrayList<>();
+                line.array(action, index -> choices.add(line.string(action)));
+                actions.put(action, choices);
+              });
       case "unsupported" ->
           line.object(field, action -> unsupported.put(action, line.string(action)));
       case "internal" -> declarations = declarations.withInternal(names(line, field));

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * An implementation under test, in any language. It reports values in the same format as a log
@@ -62,6 +63,9 @@ public interface CodeUnderTest extends AutoCloseable {
   /** Returns what the driver or the command itself says about the steps within its calls. */
   Declarations declarations();
 
+  /** Returns the actions that the code takes, each with its choices, or none if it does not say. */
+  Map<String, List<String>> actions();
+
   /** Returns the actions that cannot be triggered, with reasons. */
   Map<String, String> unsupported();
 
@@ -70,6 +74,15 @@ public interface CodeUnderTest extends AutoCloseable {
 
   /** Asks the implementation to take a step. */
   Answer step(ActionCall call) throws DriverException, CodeFailure;
+
+  /**
+   * Asks the implementation to take a step that no state allows. Code commonly refuses such
+   * arguments by throwing, so an {@link IllegalArgumentException} counts as a refusal.
+   *
+   * @param errors receives an error that counts as a refusal although its type is unknown
+   */
+  Answer stepWithInvalidArguments(ActionCall call, Consumer<String> errors)
+      throws DriverException, CodeFailure;
 
   /** Returns the steps that the implementation would accept, or empty if it cannot tell. */
   Optional<List<LoggedCall>> enabled() throws DriverException, CodeFailure;

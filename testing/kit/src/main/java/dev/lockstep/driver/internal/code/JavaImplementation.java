@@ -35,6 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +108,11 @@ public final class JavaImplementation implements CodeUnderTest {
   }
 
   @Override
+  public Map<String, List<String>> actions() {
+    return driver().actionsWithChoices();
+  }
+
+  @Override
   public Map<String, String> unsupported() {
     return driver().unsupported();
   }
@@ -128,6 +134,16 @@ public final class JavaImplementation implements CodeUnderTest {
 
   @Override
   public Answer step(ActionCall action) throws DriverException, CodeFailure {
+    return step(action, /* isInvalid= */ false);
+  }
+
+  @Override
+  public Answer stepWithInvalidArguments(ActionCall action, Consumer<String> errors)
+      throws DriverException, CodeFailure {
+    return step(action, /* isInvalid= */ true);
+  }
+
+  private Answer step(ActionCall action, boolean isInvalid) throws DriverException, CodeFailure {
     Arguments arguments =
         new Arguments(
             typed.isPresent()
@@ -137,10 +153,11 @@ public final class JavaImplementation implements CodeUnderTest {
     path.add(action);
     return call(
         () -> "step " + action,
-        () -> new Answer(ask(used, action.name(), arguments), places(used.observe())));
+        () -> new Answer(ask(used, action.name(), arguments, isInvalid), places(used.observe())));
   }
 
-  private static Reply ask(Driver driver, String action, Arguments arguments) throws Exception {
+  private static Reply ask(Driver driver, String action, Arguments arguments, boolean isInvalid)
+      throws Exception {
     try {
       if (!driver.isApplicable(action, arguments)) {
         return Reply.NOT_APPLICABLE;
@@ -148,6 +165,11 @@ public final class JavaImplementation implements CodeUnderTest {
       return driver.step(action, arguments) ? Reply.TAKEN : Reply.REFUSED;
     } catch (NotApplicableException e) {
       return Reply.NOT_APPLICABLE;
+    } catch (IllegalArgumentException e) {
+      if (!isInvalid) {
+        throw e;
+      }
+      return isAdapterError(e) ? Reply.NOT_APPLICABLE : Reply.REFUSED;
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class PipedImplementation implements CodeUnderTest {
   private final CommandLine command;
   private @Nullable DriveProcess process;
   private @Nullable TraceHeader header;
+  private Map<String, List<String>> actions = Map.of();
   private Map<String, String> unsupported = Map.of();
   private Declarations declarations = Declarations.NONE;
   private boolean saysEnabled;
@@ -48,6 +50,11 @@ public final class PipedImplementation implements CodeUnderTest {
   @Override
   public Declarations declarations() {
     return declarations;
+  }
+
+  @Override
+  public Map<String, List<String>> actions() {
+    return actions;
   }
 
   @Override
@@ -71,6 +78,16 @@ public final class PipedImplementation implements CodeUnderTest {
     String description = "step " + call;
     AdapterResponse answer = ask(AdapterRequest.step(call), description);
     Reply reply = reply(answer);
+    return new Answer(reply, answer.state.isPresent() ? answer.state.get() : observe());
+  }
+
+  @Override
+  public Answer stepWithInvalidArguments(ActionCall call, Consumer<String> errors)
+      throws DriverException, CodeFailure {
+    AdapterResponse answer = exchange(AdapterRequest.step(call), "step " + call);
+    Optional<String> error = answer.error.or(() -> answer.adapterError);
+    error.ifPresent(errors);
+    Reply reply = error.isPresent() ? Reply.REFUSED : reply(answer);
     return new Answer(reply, answer.state.isPresent() ? answer.state.get() : observe());
   }
 
@@ -113,20 +130,26 @@ public final class PipedImplementation implements CodeUnderTest {
   private AdapterResponse ask(String request, String description)
       throws DriverException, CodeFailure {
     DriveProcess asked = ensureRunning();
+    AdapterResponse answer = exchange(request, description);
+    if (answer.adapterError.isPresent()) {
+      throw new DriverException(
+          "the adapter cannot answer " + description + ": " + answer.adapterError.get(),
+          String.join("\n    ", asked.lastErrors()));
+    }
+    if (answer.error.isPresent()) {
+      List<String> details = asked.lastErrors();
+      killProcess();
+      throw new CodeFailure(
+          false, description + " answered with an error: " + answer.error.get(), details);
+    }
+    return answer;
+  }
+
+  private AdapterResponse exchange(String request, String description)
+      throws DriverException, CodeFailure {
+    DriveProcess asked = ensureRunning();
     try {
-      AdapterResponse answer = asked.exchange(request, description, command.stepTimeout());
-      if (answer.adapterError.isPresent()) {
-        throw new DriverException(
-            "the adapter cannot answer " + description + ": " + answer.adapterError.get(),
-            String.join("\n    ", asked.lastErrors()));
-      }
-      if (answer.error.isPresent()) {
-        throw new CodeFailure(
-            false,
-            description + " answered with an error: " + answer.error.get(),
-            asked.lastErrors());
-      }
-      return answer;
+      return asked.exchange(request, description, command.stepTimeout());
     } catch (CodeFailure e) {
       killProcess();
       throw e;
@@ -153,6 +176,7 @@ public final class PipedImplementation implements CodeUnderTest {
                 + AdapterRequest.VERSION
                 + ", the version of the protocol");
       }
+      actions = hello.actions;
       unsupported = hello.unsupported;
       declarations = hello.declarations;
       saysEnabled = hello.saysEnabled;

@@ -272,10 +272,10 @@ final class CallExplorer {
       throws FindingException, DriverException, SpecException {
     Set<ActionCall> allowed = walk.allowed();
     Set<ActionCall> calls = new LinkedHashSet<>();
-    for (ActionCall call : context.callsToTry()) {
-      if (options.probe() && context.forbids(call, allowed)) {
-        calls.add(call);
-      }
+    if (options.probe()) {
+      context.callsToTry(walk.statesAtNextCall(), allowed).stream()
+          .filter(call -> context.forbids(call, allowed))
+          .forEach(calls::add);
     }
     walk.possibleCalls().stream()
         .filter(call -> context.isCallable(call.name()))

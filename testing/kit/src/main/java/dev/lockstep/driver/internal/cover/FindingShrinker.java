@@ -251,7 +251,7 @@ final class FindingShrinker {
       throws DriverException, SpecException {
     Set<ActionCall> allowed = context.allowed(index.state(state));
     List<ActionCall> tried = new ArrayList<>(path);
-    for (ActionCall call : context.callsToTry()) {
+    for (ActionCall call : context.callsToTry(List.of(index.state(state)), allowed)) {
       if (isRelevant(call) && context.forbids(call, allowed)) {
         tried.add(call);
       }

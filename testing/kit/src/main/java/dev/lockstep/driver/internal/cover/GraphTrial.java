@@ -568,7 +568,7 @@ public final class GraphTrial {
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
     Set<ActionCall> allowed = walk().allowed();
     covered.atBounds.set(state, !index.beyondGraph(walk().states().getFirst()).isEmpty());
-    for (ActionCall call : context.callsToTry()) {
+    for (ActionCall call : context.callsToTry(walk().states(), allowed)) {
       if (!context.forbids(call, allowed) || differences.containsKey(call.name())) {
         continue;
       }
@@ -607,6 +607,9 @@ public final class GraphTrial {
     summary.driving = summary.elapsed.minusNanos(overheadNanos);
     context.addTo(summary);
     warnOfUntakenActions();
+    if (differences.isEmpty() && exhausted.isEmpty()) {
+      summary.warnings.addAll(context.untoldChoices());
+    }
     return summary;
   }
 

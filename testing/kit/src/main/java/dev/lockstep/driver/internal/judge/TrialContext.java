@@ -8,6 +8,8 @@ import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.driver.internal.binding.OfferedSteps;
+import dev.lockstep.driver.internal.binding.UntoldChoices;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.observation.Difference;
@@ -34,6 +36,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,9 @@ public final class TrialContext {
   /** The number of states that a walk considers at the same time, unless it finds a difference. */
   public static final int MAX_WALK_STATES = 200;
 
+  /** The number of states, among those that fit the code, whose offered calls are tried. */
+  private static final int MAX_OFFERING_STATES = 4;
+
   private final BoundedModel model;
   private final StateSpace space;
   private final Optional<TypedSteps> typed;
@@ -64,6 +70,8 @@ public final class TrialContext {
   private final OmissionCounter omissions;
   private final RequirementCheck requirements;
   private final ReadCheck reads;
+  private final OfferedSteps offered;
+  private final UntoldChoices untold;
   private final Declarations declared;
   private final Endings endings;
   private final FurtherSteps.Notation notation;
@@ -139,6 +147,9 @@ public final class TrialContext {
     this.observations = Observations.of(model.spec(), model.spec().initialStates());
     this.omissions = new OmissionCounter(model.spec().variables());
     this.reads = graph.map(ReadCheck::new).orElseGet(ReadCheck::new);
+    this.offered = new OfferedSteps(model, code);
+    this.untold = new UntoldChoices(model, code);
+    universe.forEach(offered::recordAllowed);
   }
 
   /** Returns whether the code can be asked to take an action. */
@@ -303,6 +314,7 @@ public final class TrialContext {
 
   private List<Diagnostic> warnings() {
     List<Diagnostic> warnings = new ArrayList<>(reads.warnings());
+    warnings.addAll(offered.warnings());
     omissions.warnings(observed).forEach(text -> warnings.add(DriveCode.OMITTED_VALUE.with(text)));
     requirements.warnings().forEach(text -> warnings.add(DriveCode.UNCHECKED_PROPERTY.with(text)));
     typed.ifPresent(driver -> warnings.addAll(driver.warnings()));
@@ -418,9 +430,56 @@ public final class TrialContext {
     return !mayTake(call, allowed) && !freedom.mayAccept().containsKey(call.name());
   }
 
-  /** Returns the calls that are tried where the spec forbids them. */
-  public Collection<ActionCall> callsToTry() {
-    return universe;
+  /**
+   * Returns the calls that are tried if the spec forbids them in some states: those that other
+   * states allow, and those that the next-state relation offers in these.
+   */
+  public Collection<ActionCall> callsToTry(List<ModelState> states, Set<ActionCall> allowed)
+      throws SpecException {
+    Set<ActionCall> offers = new LinkedHashSet<>();
+    for (ModelState state : states.subList(0, Math.min(states.size(), MAX_OFFERING_STATES))) {
+      offers.addAll(offered.in(state.unbounded, call -> forbids(call, allowed)));
+    }
+    return offers.isEmpty() ? universe : Stream.concat(universe.stream(), offers.stream()).toList();
+  }
+
+  /** Occasionally returns a forbidden call that the next-state relation offers in a walk. */
+  public Optional<ActionCall> drawOfferedCall(TrialWalk walk) throws SpecException {
+    if (!offered.isDue()) {
+      return Optional.empty();
+    }
+    Set<ActionCall> allowed = walk.allowed();
+    return offered.draw(
+        walk.statesAtNextCall().getLast().unbounded, call -> forbids(call, allowed));
+  }
+
+  public OfferedSteps offered() {
+    return offered;
+  }
+
+  /**
+   * Records which of its targets a call has reached, if it has choices that the code is not told.
+   */
+  void recordChoices(ActionCall call, List<Candidate> after) throws SpecException {
+    if (!untold.concerns(call)) {
+      return;
+    }
+    for (Candidate end : after) {
+      Candidate step = end;
+      while (step.isInternal && step.parent != null) {
+        step = step.parent;
+      }
+      if (step.parent != null
+          && call.equals(step.call)
+          && space.steps(step.parent.state, call).size() > 1) {
+        untold.record(step.parent.state.bounded(), call, step.state.bounded());
+      }
+    }
+  }
+
+  /** Returns the warnings about steps that stayed untaken because the code lacks a choice. */
+  public List<Diagnostic> untoldChoices() {
+    return untold.warnings();
   }
 
   /** Returns whether a state has a step that the code must be able to take for a call. */

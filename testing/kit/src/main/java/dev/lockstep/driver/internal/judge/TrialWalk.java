@@ -245,7 +245,7 @@ public final class TrialWalk {
     }
     Answer answer;
     try {
-      answer = code.step(asked);
+      answer = context.offered().step(asked);
     } catch (CodeFailure e) {
       return fail(asked, e);
     }
@@ -335,6 +335,7 @@ public final class TrialWalk {
     if (next.hasTakenStep()) {
       if (exchange.isAccepted()) {
         context.takenActions().add(call.name());
+        context.recordChoices(call, next.candidates());
       }
       return StepOutcome.TAKEN;
     }

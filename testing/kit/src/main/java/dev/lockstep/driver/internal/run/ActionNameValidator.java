@@ -2,7 +2,7 @@ package dev.lockstep.driver.internal.run;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.driver.DriverException;
-import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
 import java.util.Collection;
 import java.util.Set;
 
@@ -12,13 +12,13 @@ final class ActionNameValidator {
   private ActionNameValidator() {}
 
   /**
-   * Checks that the spec has all of {@code actions}.
+   * Checks that all of {@code actions} are among those to which the code has been bound.
    *
    * @param where the option or field that lists them, for the error message
    */
-  static void check(String where, Collection<String> actions, BoundedModel model)
+  static void check(String where, Collection<String> actions, CodeUnderTest code)
       throws DriverException {
-    Set<String> known = model.spec().actionLabels();
+    Set<String> known = code.actions().keySet();
     for (String action : actions) {
       if (!known.contains(action)) {
         throw new DriverException(

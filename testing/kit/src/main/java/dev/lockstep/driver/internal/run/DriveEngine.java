@@ -3,12 +3,17 @@ package dev.lockstep.driver.internal.run;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.common.internal.result.Result;
+import dev.lockstep.conformance.Budget;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Rerun;
 import dev.lockstep.driver.TrialOptions;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.DriveProgress;
+import dev.lockstep.driver.internal.StepScript;
+import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.binding.Binding;
 import dev.lockstep.driver.internal.code.CodeFailure;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.PipedImplementation;
@@ -23,6 +28,7 @@ import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.Scenario;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,11 +39,15 @@ import java.util.function.Consumer;
 /** Carries out one {@link DriveRequest}, and assesses what it has found. */
 final class DriveEngine {
 
+  /** The number of states that are searched before a walk, whose model may be infinite. */
+  private static final int MAX_SEARCHED_STATES = 50_000;
+
   private final DriveRequest request;
   private final BoundedModel model;
   private final CodeUnderTest code;
+  private final Declarations declared;
 
-  /** Starts the code, and checks the names of actions in the request. */
+  /** Starts the code. */
   DriveEngine(DriveRequest request, BoundedModel model, CodeUnderTest code) throws DriverException {
     try {
       code.open(model.header(), model.constants(), model.texts());
@@ -48,39 +58,78 @@ final class DriveEngine {
     this.request = request;
     this.model = model;
     this.code = code;
-    ActionNameValidator.check("unsupported", code.unsupported().keySet(), this.model);
+    this.declared = request.declared.and(code.declarations());
   }
 
   DriveResult run(Consumer<DriveProgress> progress) throws DriverException, SpecException {
+    Set<String> steps = new HashSet<>();
+    if (request.plan.orElse(null) instanceof WalkPlan.Script script) {
+      StepScript.parse(script.lines(), model.spec().modelValues())
+          .calls()
+          .forEach(call -> steps.add(call.name()));
+    }
+    return bind(steps, (labelled, bound) -> run(labelled, bound, progress));
+  }
+
+  private DriveResult run(
+      BoundedModel labelled, CodeUnderTest bound, Consumer<DriveProgress> progress)
+      throws DriverException, SpecException {
     TrialOptions options = request.options;
-    ActionNameValidator.check("what may be refused", options.freedom().mayRefuse().keySet(), model);
+    ActionNameValidator.check("what may be refused", options.freedom().mayRefuse().keySet(), bound);
     ActionNameValidator.check(
-        "what may be accepted", options.freedom().mayAccept().keySet(), model);
+        "what may be accepted", options.freedom().mayAccept().keySet(), bound);
     DriveSummary summary =
         request.plan.isPresent()
-            ? new WalkTrial(model, code, rules(), request.plan.get()).run()
-            : new GraphTrial(model, code, rules(), progress).run();
+            ? new WalkTrial(labelled, bound, rules(bound), request.plan.get()).run()
+            : new GraphTrial(labelled, bound, rules(bound), progress).run();
     List<Diagnostic> warnings =
         request.plan.isPresent() ? DriveWarnings.ofWalks(summary) : DriveWarnings.ofCover(summary);
-    return new DriveResult(model, assess(summary, warnings), summary, request.plan);
+    return new DriveResult(labelled, assess(summary, warnings), summary, request.plan);
   }
 
   ReplayResult replay(Scenario scenario, Rerun.Audience audience)
       throws DriverException, SpecException {
-    DriveSummary summary = ScenarioTrial.run(model, code, scenario, rules(), audience);
-    return new ReplayResult(
-        model, assess(summary, DriveWarnings.ofWalks(summary)), scenario, summary.finding());
+    Set<String> steps = new HashSet<>();
+    scenario.events().forEach(event -> steps.add(Scenario.call(event).action()));
+    return bind(
+        steps,
+        (labelled, bound) -> {
+          DriveSummary summary =
+              ScenarioTrial.run(labelled, bound, scenario, rules(bound), audience);
+          return new ReplayResult(
+              labelled,
+              assess(summary, DriveWarnings.ofWalks(summary)),
+              scenario,
+              summary.finding());
+        });
   }
 
-  private TrialRules rules() throws DriverException {
-    Declarations declared = request.declared.and(code.declarations());
-    ActionNameValidator.check("internal", declared.internal(), model);
-    ActionNameValidator.check("mayEndAs", declared.endings().keySet(), model);
-    for (Set<String> others : declared.endings().values()) {
-      ActionNameValidator.check("mayEndAs", others, model);
-    }
+  /**
+   * Runs a trial under the names of actions that the code knows.
+   *
+   * @param steps the names of the steps that are replayed
+   */
+  private <T extends Result> T bind(Set<String> steps, Binding.Attempt<T> trial)
+      throws DriverException, SpecException {
+    Set<String> mentioned = new HashSet<>(steps);
+    mentioned.addAll(request.options.freedom().mayRefuse().keySet());
+    mentioned.addAll(request.options.freedom().mayAccept().keySet());
+    mentioned.addAll(declared.endings().keySet());
+    Budget budget = request.options.exploration();
+    return new Binding(
+            model,
+            code,
+            declared,
+            request.plan.isPresent() ? budget.atMost(MAX_SEARCHED_STATES) : budget)
+        .run(mentioned, trial, result -> result.assessment().outcome() == Outcome.VIOLATED);
+  }
+
+  private TrialRules rules(CodeUnderTest bound) throws DriverException {
+    ActionNameValidator.check("mayEndAs", declared.endings().keySet(), bound);
+    Set<String> callable = new HashSet<>(code.actions().keySet());
+    callable.addAll(declared.endings().keySet());
     // An action that the code takes by itself is tested, although no call can cause it.
-    SortedMap<String, String> unsupported = new TreeMap<>(code.unsupported());
+    SortedMap<String, String> unsupported = new TreeMap<>(bound.unsupported());
     unsupported.keySet().removeAll(declared.needingNoCall());
     FurtherSteps.Notation notation =
         code.typed().isPresent()
@@ -90,7 +139,7 @@ final class DriveEngine {
                 : FurtherSteps.Notation.DRIVER;
     return new TrialRules(
         request.options,
-        declared.forCodeWith(declared.endings().keySet()),
+        declared.forCodeWith(callable),
         unsupported,
         request.isToldStart,
         notation);

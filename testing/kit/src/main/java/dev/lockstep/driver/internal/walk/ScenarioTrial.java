@@ -22,6 +22,7 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +50,8 @@ public final class ScenarioTrial {
     try {
       walk.start();
       for (int i = 0; i < scenario.events().size() && !walk.isLeftOpen(); i++) {
-        ActionCall call = call(scenario, i, context);
+        ActionCall call =
+            call(scenario, i, context.callsToTry(walk.statesAtNextCall(), walk.allowed()));
         boolean allowed = context.mayTake(call, walk.allowed());
         Map<String, TlaValue> before = context.space().values(walk.states().getFirst());
         TrialWalk.StepOutcome outcome = walk.take(call);
@@ -86,11 +88,11 @@ public final class ScenarioTrial {
     return summary;
   }
 
-  private static ActionCall call(Scenario scenario, int index, TrialContext context)
+  private static ActionCall call(Scenario scenario, int index, Collection<ActionCall> known)
       throws DriverException {
     TraceEvent event = scenario.events().get(index);
     LoggedCall wanted = Scenario.call(event);
-    return context.universe().stream()
+    return known.stream()
         .filter(call -> LoggedCalls.matches(wanted, call))
         .findFirst()
         .orElseThrow(

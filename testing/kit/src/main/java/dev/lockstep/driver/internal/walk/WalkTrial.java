@@ -180,6 +180,7 @@ public final class WalkTrial {
         .filter(action -> !changingActions.contains(action))
         .forEach(context.reads()::recordRead);
     context.recordUntestedReads(options.probe());
+    warnings.addAll(context.untoldChoices());
     List<String> untaken =
         actions.stream().filter(action -> !context.takenActions().contains(action)).toList();
     if (!untaken.isEmpty()) {
@@ -222,6 +223,12 @@ public final class WalkTrial {
           continue;
         }
       }
+      Optional<ActionCall> offered =
+          options.probe() && isInside() ? context.drawOfferedCall(walk) : Optional.empty();
+      if (offered.isPresent()) {
+        take(offered.get());
+        continue;
+      }
       Optional<ActionCall> next = choose(chooser);
       if (next.isEmpty()) {
         return;
@@ -230,6 +237,7 @@ public final class WalkTrial {
         knownCalls.remove(random.nextInt(MAX_KNOWN_CALLS));
       }
       knownCalls.add(next.get());
+      context.offered().recordAllowed(next.get());
       take(next.get());
     }
   }

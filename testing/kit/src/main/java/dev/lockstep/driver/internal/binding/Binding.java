@@ -1,0 +1,242 @@
+package dev.lockstep.driver.internal.binding;
+
+import dev.lockstep.conformance.Budget;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.Declarations;
+import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.driver.internal.code.CodeFailure;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.names.ActionNames;
+import dev.lockstep.tlc.internal.names.ActionNames.Operator;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Labels the steps of a model with the actions that the code takes, and runs a trial on the result.
+ *
+ * <p>A typed driver's class shows its actions, and an adapter can list them. An adapter that does
+ * not is first asked for the released labels. If it fails before it has shown that it knows them,
+ * the trial is repeated with today's labels. This class is not thread-safe.
+ */
+public final class Binding {
+
+  /** A trial on a labelled model. */
+  public interface Attempt<T> {
+    /** Runs the trial, and returns its result. */
+    T run(BoundedModel model, CodeUnderTest code) throws DriverException, SpecException;
+  }
+
+  private final BoundedModel model;
+  private final CodeUnderTest code;
+  private final ActionTree tree;
+  private final Set<String> exempt;
+  private final Budget budget;
+  private Optional<CodeFailure> earlyFailure = Optional.empty();
+
+  /**
+   * Prepares the binding of code that has been opened.
+   *
+   * @param declared names the actions that the code takes without being asked
+   * @param budget limits the search for steps of an action that the code does not take
+   */
+  public Binding(BoundedModel model, CodeUnderTest code, Declarations declared, Budget budget)
+      throws DriverException {
+    this.model = model;
+    this.code = code;
+    this.tree = new ActionTree(model.spec());
+    this.budget = budget;
+    tree.check("unsupported", ActionTree.withoutChoices(code.unsupported().keySet()));
+    this.exempt = new TreeSet<>(code.unsupported().keySet());
+    tree.check("internal", ActionTree.withoutChoices(declared.internal()));
+    tree.check("mayEndAs", ActionTree.withoutChoices(declared.needingNoCall()));
+    exempt.addAll(declared.needingNoCall());
+  }
+
+  /**
+   * Runs a trial under the names that the code knows.
+   *
+   * @param mentioned the actions that the options or a script name
+   * @param hasFinding whether a result shows a difference between code and spec
+   */
+  public <T> T run(Set<String> mentioned, Attempt<T> trial, Predicate<T> hasFinding)
+      throws DriverException, SpecException {
+    if (code.typed().isPresent()) {
+      showClass(code.typed().get());
+    }
+    Map<String, List<String>> declared = code.actions();
+    if (!declared.isEmpty() || (code.typed().isPresent() && earlyFailure.isEmpty())) {
+      return runDeclared(declared, trial);
+    }
+    Set<String> given = new TreeSet<>(exempt);
+    mentioned.stream().filter(tree::has).forEach(given::add);
+    Guess released = new Guess(given, mentioned, Operator::isReleasedLabel);
+    if (code.typed().isPresent()) {
+      // The factory has failed, which the trial reports.
+      return released.run(trial);
+    }
+    T first;
+    try {
+      first = released.run(trial);
+    } catch (DriverException e) {
+      return retry(released, trial, hasFinding).orElseThrow(() -> e);
+    }
+    return hasFinding.test(first) ? retry(released, trial, hasFinding).orElse(first) : first;
+  }
+
+  /** Starts a typed driver once, because only an instance shows which class the factory uses. */
+  private void showClass(TypedSteps driver) throws DriverException, SpecException {
+    driver.exempt(exempt);
+    for (SpecState state : model.spec().initialStates()) {
+      if (model.spec().withinConstraints(state)) {
+        try {
+          code.init(state.values());
+        } catch (CodeFailure e) {
+          earlyFailure = Optional.of(e);
+        }
+        return;
+      }
+    }
+    earlyFailure = Optional.of(new CodeFailure(false, "the model has no initial state", List.of()));
+  }
+
+  private <T> T runDeclared(Map<String, List<String>> declared, Attempt<T> trial)
+      throws DriverException, SpecException {
+    tree.check("actions", declared);
+    Set<String> bound = new TreeSet<>(declared.keySet());
+    bound.addAll(exempt);
+    Map<String, List<String>> actions = ActionTree.withoutChoices(tree.labels(bound));
+    SortedSet<String> unbound = new TreeSet<>(actions.keySet());
+    unbound.removeAll(bound);
+    actions.putAll(ActionTree.withoutChoices(exempt));
+    actions.putAll(declared);
+    Set<String> leftOut = needless(actions, declared.keySet());
+    SortedSet<String> missing = new TreeSet<>(unbound);
+    missing.removeAll(leftOut);
+    missing = UsedActions.among(missing, labelled(actions, Set.of()).spec(), budget);
+    if (!missing.isEmpty()) {
+      throw missingActions(missing);
+    }
+    leftOut.addAll(unbound);
+    return trial.run(
+        labelled(actions, leftOut), new BoundCode(code, actions, leftOut, earlyFailure));
+  }
+
+  /** Returns the labels that are disabled, or that only stutter and that the code does not take. */
+  private Set<String> needless(Map<String, List<String>> actions, Set<String> taken) {
+    Set<String> needless = new TreeSet<>();
+    for (Operator action :
+        ActionNames.of(labelled(actions, Set.of()).spec()).operators().values()) {
+      String name = action.name();
+      boolean isTaken = taken.contains(name) && !code.unsupported().containsKey(name);
+      if (actions.containsKey(name)
+          && (action.isDisabled() || (action.onlyStutters() && !isTaken))) {
+        needless.add(name);
+      }
+    }
+    return needless;
+  }
+
+  private DriverException missingActions(Set<String> missing) {
+    if (code.typed().isPresent()) {
+      return new DriverException(code.typed().get().describeMissing(missing), "");
+    }
+    return new DriverException(
+        missing.stream()
+            .map(
+                name ->
+                    "the adapter does not list " + tree.signature(name) + tree.alternatives(name))
+            .collect(Collectors.joining("\n  ")),
+        "List each action among the adapter's actions, or as unsupported.");
+  }
+
+  /** Repeats a failed trial with today's labels, and returns the result if it is the better one. */
+  private <T> Optional<T> retry(Guess released, Attempt<T> trial, Predicate<T> hasFinding)
+      throws DriverException, SpecException {
+    Guess current = new Guess(released.given, released.mentioned, Operator::isLabel);
+    Set<String> onlyReleased = new TreeSet<>(released.labels());
+    onlyReleased.removeAll(current.labels());
+    if (released.hasShownAnyOf(onlyReleased) || released.hasShownAnyOf(Set.of(tree.root()))) {
+      return Optional.empty();
+    }
+    current.leaveOutUnusedRoot();
+    Set<String> onlyCurrent = new TreeSet<>(current.labels());
+    onlyCurrent.removeAll(released.labels());
+    if (current.labels().equals(released.labels())) {
+      return Optional.empty();
+    }
+    try {
+      T second = current.run(trial);
+      return Optional.of(second)
+          .filter(result -> !hasFinding.test(result) || current.isKnown(onlyCurrent));
+    } catch (DriverException e) {
+      if (current.isKnown(onlyCurrent)) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private BoundedModel labelled(Map<String, List<String>> actions, Set<String> leftOut) {
+    Map<String, List<String>> choices = new TreeMap<>();
+    actions.forEach((name, declared) -> choices.put(name, ActionTree.appended(declared)));
+    return model.withActions(choices, leftOut);
+  }
+
+  /** A set of names that an adapter which lists no actions may know. */
+  private final class Guess {
+    final Set<String> given;
+    final Set<String> mentioned;
+    private final Map<String, List<String>> actions;
+    private final Set<String> leftOut;
+    private final BoundCode bound;
+
+    Guess(Set<String> given, Set<String> mentioned, Predicate<Operator> isAction) {
+      this.given = given;
+      this.mentioned = mentioned;
+      this.actions = ActionTree.withoutChoices(tree.complete(given, isAction));
+      Set<String> taken = new HashSet<>(actions.keySet());
+      taken.removeIf(name -> tree.isWithoutCode(name) && !mentioned.contains(name));
+      this.leftOut = needless(actions, taken);
+      this.bound = new BoundCode(code, actions, leftOut, earlyFailure);
+    }
+
+    Set<String> labels() {
+      return labelled(actions, leftOut).spec().actionLabels();
+    }
+
+    /** Leaves out the steps that have no name of their own, if none of them changes the state. */
+    void leaveOutUnusedRoot() throws SpecException {
+      Set<String> root = Set.of(tree.root());
+      if (labels().containsAll(root)
+          && !given.containsAll(root)
+          && UsedActions.among(root, labelled(actions, leftOut).spec(), budget).isEmpty()) {
+        leftOut.addAll(root);
+      }
+    }
+
+    <T> T run(Attempt<T> trial) throws DriverException, SpecException {
+      return trial.run(labelled(actions, leftOut), bound);
+    }
+
+    boolean hasShownAnyOf(Set<String> names) {
+      return !Collections.disjoint(bound.effectiveActions(), names);
+    }
+
+    /** Returns whether the adapter has taken one of the new names, if there are any. */
+    boolean isKnown(Set<String> newNames) {
+      return newNames.isEmpty() || hasShownAnyOf(newNames);
+    }
+  }
+}

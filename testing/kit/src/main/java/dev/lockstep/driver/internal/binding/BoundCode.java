@@ -1,0 +1,143 @@
+package dev.lockstep.driver.internal.binding;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.Declarations;
+import dev.lockstep.driver.internal.ShownValue;
+import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.driver.internal.code.CodeFailure;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
+import dev.lockstep.trace.TraceHeader;
+import dev.lockstep.value.TlaValue;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The code as a trial sees it once its actions are bound. It says nothing about the actions that
+ * were left out of the model. This class is not thread-safe.
+ */
+final class BoundCode implements CodeUnderTest {
+  private final CodeUnderTest code;
+  private final Map<String, List<String>> actions;
+  private final Set<String> leftOut;
+  private final Set<String> effective = new HashSet<>();
+  private Optional<CodeFailure> earlyFailure;
+  private Map<Place, LoggedValue> lastState = Map.of();
+
+  /**
+   * Wraps code that has been opened.
+   *
+   * @param earlyFailure a failure of the code before the trial, which the first path reports
+   */
+  BoundCode(
+      CodeUnderTest code,
+      Map<String, List<String>> actions,
+      Set<String> leftOut,
+      Optional<CodeFailure> earlyFailure) {
+    this.code = code;
+    this.actions = actions;
+    this.leftOut = leftOut;
+    this.earlyFailure = earlyFailure;
+  }
+
+  /** Returns the actions that the code has accepted with a visible effect. */
+  Set<String> effectiveActions() {
+    return effective;
+  }
+
+  @Override
+  public void open(TraceHeader header, SortedMap<String, TlaValue> constants, Set<String> texts) {
+    throw new IllegalStateException("the code is open already");
+  }
+
+  @Override
+  public Optional<TypedSteps> typed() {
+    return code.typed();
+  }
+
+  @Override
+  public Declarations declarations() {
+    return code.declarations();
+  }
+
+  @Override
+  public Map<String, List<String>> actions() {
+    return actions;
+  }
+
+  @Override
+  public Map<String, String> unsupported() {
+    Map<String, String> unsupported = new TreeMap<>(code.unsupported());
+    unsupported.keySet().removeAll(leftOut);
+    return unsupported;
+  }
+
+  @Override
+  public Answer init(Map<String, TlaValue> state) throws DriverException, CodeFailure {
+    Optional<CodeFailure> failure = earlyFailure;
+    earlyFailure = Optional.empty();
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+    Answer answer = code.init(state);
+    lastState = answer.state();
+    return answer;
+  }
+
+  @Override
+  public Answer step(ActionCall call) throws DriverException, CodeFailure {
+    Answer answer = code.step(call);
+    if (answer.reply() == Reply.TAKEN && !answer.state().equals(lastState)) {
+      effective.add(call.name());
+    }
+    lastState = answer.state();
+    return answer;
+  }
+
+  @Override
+  public Answer stepWithInvalidArguments(ActionCall call, Consumer<String> errors)
+      throws DriverException, CodeFailure {
+    return code.stepWithInvalidArguments(call, errors);
+  }
+
+  @Override
+  public Optional<List<LoggedCall>> enabled() throws DriverException, CodeFailure {
+    return code.enabled()
+        .map(calls -> calls.stream().filter(call -> !leftOut.contains(call.action())).toList());
+  }
+
+  @Override
+  public Map<Place, ShownValue> shown() {
+    return code.shown();
+  }
+
+  @Override
+  public void endPath() throws DriverException, CodeFailure {
+    code.endPath();
+  }
+
+  @Override
+  public Optional<Diagnostic> unreadFailure() {
+    return code.unreadFailure();
+  }
+
+  @Override
+  public void finish() throws DriverException {
+    code.finish();
+  }
+
+  @Override
+  public void close() {
+    code.close();
+  }
+}

@@ -1,0 +1,231 @@
+package dev.lockstep.driver.internal.binding;
+
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.driver.DriverException;
+import dev.lockstep.driver.internal.ActionRules;
+import dev.lockstep.driver.internal.DriveCode;
+import dev.lockstep.driver.internal.code.CodeFailure;
+import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.CodeUnderTest.Answer;
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.ActionCall;
+import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.names.ActionNames;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Finds the calls that the next-state relation offers but that no state is known to allow, such as
+ * a transfer to oneself. They test the code's checks of its arguments.
+ *
+ * <p>An action without any allowed call is left alone, because the configuration may disable it.
+ * This class is not thread-safe.
+ */
+public final class OfferedSteps {
+
+  /** The maximum number of an action's calls that are considered in one state. */
+  private static final int MAX_OFFERED = 10_000;
+
+  /** The number of an action's calls that are tried in every state. */
+  private static final int SAMPLE_SIZE = 64;
+
+  /** The number of calls that a whole trial tries in addition to the samples. */
+  private static final int MAX_EXTRA_CALLS = 100_000;
+
+  /** A walk looks for such a call before one in this many steps. */
+  private static final int DRAW_RATE = 8;
+
+  private final Spec spec;
+  private final CodeUnderTest code;
+  private final Random random = new Random(0);
+  private final Set<ActionCall> allowedInputs = new HashSet<>();
+  private final Set<List<?>> allowedKinds = new HashSet<>();
+  private final Set<String> actions = new HashSet<>();
+  private final Set<ActionCall> invalidInputs = new HashSet<>();
+  private final Set<String> sampled = new TreeSet<>();
+  private final SortedMap<String, String> errors = new TreeMap<>();
+  private int extraCalls;
+
+  /** Creates the search for a labelled model. */
+  public OfferedSteps(BoundedModel model, CodeUnderTest code) {
+    this.spec = model.unbounded();
+    this.code = code;
+  }
+
+  /** Records a call that some state allows, and that the code can be asked to take. */
+  public void recordAllowed(ActionCall call) {
+    ActionCall inputs = inputs(call);
+    if (!inputs.arguments().isEmpty()
+        && !rules(call).onlyIfAllowed()
+        && allowedInputs.add(inputs)) {
+      actions.add(call.name());
+      invalidInputs.remove(inputs);
+      allowedKinds.addAll(kinds(call));
+    }
+  }
+
+  /**
+   * Returns the calls to try in a state, in addition to those that other states allow.
+   *
+   * @param isForbidden whether the code must refuse a call in this state
+   */
+  public List<ActionCall> in(SpecState state, Predicate<ActionCall> isForbidden)
+      throws SpecException {
+    List<ActionCall> calls = new ArrayList<>();
+    for (List<ActionCall> ofAction : candidates(state, isForbidden)) {
+      for (ActionCall call : sample(ofAction)) {
+        if (admit(state, call)) {
+          calls.add(call);
+        }
+      }
+    }
+    return calls;
+  }
+
+  /** Returns at random whether a walk should now {@link #draw} a call. */
+  public boolean isDue() {
+    return !actions.isEmpty() && random.nextInt(DRAW_RATE) == 0;
+  }
+
+  /** Returns a random one of the calls to try in a state. */
+  public Optional<ActionCall> draw(SpecState state, Predicate<ActionCall> isForbidden)
+      throws SpecException {
+    List<List<ActionCall>> candidates = candidates(state, isForbidden);
+    if (candidates.isEmpty()) {
+      return Optional.empty();
+    }
+    List<ActionCall> ofAction = candidates.get(random.nextInt(candidates.size()));
+    ActionCall call = ofAction.get(random.nextInt(ofAction.size()));
+    return admit(state, call) ? Optional.of(call) : Optional.empty();
+  }
+
+  /** Returns the forbidden calls that are offered in a state, grouped by action. */
+  private List<List<ActionCall>> candidates(SpecState state, Predicate<ActionCall> isForbidden) {
+    if (actions.isEmpty()) {
+      return List.of();
+    }
+    ActionNames.Offer offer = ActionNames.of(spec).offered(state, MAX_OFFERED);
+    offer.truncated().stream().filter(actions::contains).forEach(sampled::add);
+    Set<ActionCall> seen = new HashSet<>();
+    Map<String, List<ActionCall>> byAction = new LinkedHashMap<>();
+    for (ActionCall call : offer.calls()) {
+      ActionCall inputs = inputs(call);
+      if (actions.contains(call.name())
+          && !allowedInputs.contains(inputs)
+          && seen.add(inputs)
+          && isForbidden.test(call)
+          && canReceive(call)) {
+        byAction.computeIfAbsent(call.name(), name -> new ArrayList<>()).add(call);
+      }
+    }
+    return List.copyOf(byAction.values());
+  }
+
+  /** Marks a call as invalid and returns true, unless only a bound of the model excludes it. */
+  private boolean admit(SpecState state, ActionCall call) throws SpecException {
+    if (!spec.boundedActions().isEmpty() && spec.isBeyondBounds(state, call)) {
+      return false;
+    }
+    invalidInputs.add(inputs(call));
+    return true;
+  }
+
+  /** Returns all calls while the budget lasts, and later the two ends and some in between. */
+  private Collection<ActionCall> sample(List<ActionCall> calls) {
+    int extra = Math.max(0, calls.size() - SAMPLE_SIZE);
+    if (extraCalls + extra <= MAX_EXTRA_CALLS) {
+      extraCalls += extra;
+      return calls;
+    }
+    sampled.add(calls.getFirst().name());
+    Collections.swap(calls, 1, calls.size() - 1);
+    Collections.shuffle(calls.subList(2, calls.size()), random);
+    return calls.subList(0, SAMPLE_SIZE);
+  }
+
+  /** Asks the code to take a step, which may be one of those that this class has found. */
+  public Answer step(ActionCall call) throws DriverException, CodeFailure {
+    return !invalidInputs.isEmpty() && invalidInputs.contains(inputs(call))
+        ? code.stepWithInvalidArguments(
+            call, error -> errors.putIfAbsent(call.name(), call + " with the error " + error))
+        : code.step(call);
+  }
+
+  /**
+   * Returns whether the code's types can represent the arguments. An adapter declares no types, so
+   * it gets only the kinds of values that it gets in allowed steps.
+   */
+  private boolean canReceive(ActionCall call) {
+    return code.typed()
+        .map(driver -> driver.canReceive(call))
+        .orElseGet(() -> allowedKinds.containsAll(kinds(call)));
+  }
+
+  private static List<List<?>> kinds(ActionCall call) {
+    List<List<?>> kinds = new ArrayList<>();
+    for (TlaValue argument : call.arguments()) {
+      Object kind =
+          switch (argument) {
+            case TlaValue.RecordOf record -> record.fields().keySet();
+            case TlaValue.ModelValue ignored -> TlaValue.Str.class;
+            default -> argument.getClass();
+          };
+      kinds.add(List.of(call.name(), kinds.size(), kind));
+    }
+    return kinds;
+  }
+
+  private ActionRules rules(ActionCall call) {
+    return code.typed().map(driver -> driver.rules(call.name())).orElse(ActionRules.DEFAULT);
+  }
+
+  /** Returns a call without the arguments that the code returns. */
+  private ActionCall inputs(ActionCall call) {
+    List<Integer> outputs = rules(call).outputs();
+    if (outputs.isEmpty()) {
+      return call;
+    }
+    List<TlaValue> inputs = new ArrayList<>();
+    for (int i = 0; i < call.arguments().size(); i++) {
+      if (!outputs.contains(i)) {
+        inputs.add(call.arguments().get(i));
+      }
+    }
+    return new ActionCall(call.name(), inputs);
+  }
+
+  /** Returns the warnings about calls that were not tried, or whose answer was unclear. */
+  public List<Diagnostic> warnings() {
+    List<Diagnostic> warnings = new ArrayList<>();
+    if (!sampled.isEmpty()) {
+      warnings.add(
+          DriveCode.UNTRIED_ARGUMENTS.with(
+              ("the spec forbids so many calls of %s that not all were tried; let the arguments"
+                      + " range over smaller sets")
+                  .formatted(String.join(", ", sampled))));
+    }
+    errors.forEach(
+        (action, error) ->
+            warnings.add(
+                DriveCode.UNTRIED_ARGUMENTS.with(
+                    ("the adapter answered %s. No state allows this step, so that counts as a"
+                            + " refusal; if it is one, answer \"accepted\": false")
+                        .formatted(error))));
+    return warnings;
+  }
+}

@@ -1,0 +1,149 @@
+package dev.lockstep.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.paths.BoundedModel;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.waiting.Waiting;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the names and the arguments with which adapters of the line protocol are called. */
+@Tag("ci")
+class AdapterActionsTest {
+  private static final String NEXT =
+      """
+      *'"Next"'*) if [ $n -lt 2 ]; then n=$((n+1)); else n=$((n == 2 ? 0 : 2)); fi; answer true ;;
+      """;
+
+  private static final String FILL =
+      """
+      *'"Fill"'*) if [ $n -lt 2 ]; then n=$((n+args)); answer true; else answer false; fi ;;
+      """;
+
+  private static final String EMPTY =
+      """
+      *'"Empty"'*) if [ $n -lt 2 ]; then answer false; else n=$((n == 2 ? 0 : 2)); answer true; fi ;;
+      """;
+
+  private static BoundedModel model(String name) throws Exception {
+    Path module =
+        Path.of(
+            Objects.requireNonNull(
+                    AdapterActionsTest.class.getResource("/binding/" + name + ".tla"))
+                .toURI());
+    return BoundedModel.ofFiles(module, module.resolveSibling(name + ".cfg"), List.of());
+  }
+
+  /** Drives a shell script that shows the number {@code n} as a variable. */
+  private static TrialReport run(BoundedModel model, String variable, String hello, String steps)
+      throws Exception {
+    String script =
+        """
+        answer() { echo "{\\"accepted\\":$1,\\"state\\":{\\"%1$s\\":$n}}"; }
+        while read -r line; do
+          args=${line#*[}; args=${args%%]*}
+          case $line in
+            *'"hello"'*) echo '{"lockstep-drive":1%2$s}' ;;
+            *'"init"'*) n=0; seen=; echo '{}' ;;
+            *'"observe"'*) echo "{\\"state\\":{\\"%1$s\\":$n}}" ;;
+            *'"quit"'*) exit 0 ;;
+            %3$s
+            *) echo '{"error":"unknown action"}' ;;
+          esac
+        done
+        """
+            .formatted(variable, hello, steps);
+    CommandLine command =
+        CommandLine.of(List.of("sh", "-c", script)).within(Waiting.LIMIT, Waiting.LIMIT);
+    try (Implementation code = Implementation.of(command)) {
+      return Trial.run(model, code, TrialOptions.ALL, progress -> {});
+    }
+  }
+
+  private static String failedStep(TrialReport report) {
+    return report.finding().flatMap(Finding::action).orElseThrow().toString();
+  }
+
+  @Test
+  void an_adapter_that_lists_no_actions_may_know_either_set_of_names() throws Exception {
+    try (BoundedModel tank = model("Tank")) {
+      TrialReport outer = run(tank, "level", "", NEXT);
+      TrialReport inner = run(tank, "level", "", FILL + EMPTY);
+
+      assertThat(outer.verdict()).isEqualTo(Verdict.HOLDS);
+      assertThat(outer.actions()).containsOnlyKeys("Next");
+      assertThat(inner.verdict()).isEqualTo(Verdict.HOLDS);
+      assertThat(inner.actions()).containsOnlyKeys("Fill", "Empty");
+      assertThat(failedStep(run(tank, "level", "", NEXT.replace("n+1", "n+3")))).isEqualTo("Next");
+      assertThat(failedStep(run(tank, "level", "", FILL + EMPTY.replace("? 0", "? 1"))))
+          .isEqualTo("Empty");
+    }
+  }
+
+  @Test
+  void a_list_of_actions_must_fit_the_spec() throws Exception {
+    try (BoundedModel tank = model("Tank")) {
+      assertThatThrownBy(() -> run(tank, "level", ",\"actions\":{\"Fill\":[]}", FILL))
+          .hasMessageContainingAll("does not list Empty()", "Spill() and Drain()");
+      assertThatThrownBy(() -> run(tank, "level", ",\"actions\":{\"Fil\":[]}", FILL))
+          .hasMessageContaining("did you mean Fill?");
+      assertThatThrownBy(() -> run(tank, "level", ",\"actions\":{\"Fill\":[\"x\"]}", FILL))
+          .hasMessageContaining("Fill does not choose x");
+    }
+  }
+
+  @Test
+  void an_adapter_receives_the_choices_that_it_lists() throws Exception {
+    String told =
+        """
+        *'"Deliver"'*) case $seen in *$args*) answer false ;; *) seen=$seen$args; n=$args; answer true ;; esac ;;
+        """;
+    String inOrder =
+        """
+        *'"Deliver"'*) if [ $n -lt 3 ]; then n=$((n+1)); answer true; else answer false; fi ;;
+        """;
+    try (BoundedModel inbox = model("Inbox")) {
+      assertThat(failedStep(run(inbox, "newest", ",\"actions\":{\"Deliver\":[\"v\"]}", told)))
+          .isEqualTo("Deliver(1)");
+      assertThat(run(inbox, "newest", "", inOrder).warnings())
+          .anyMatch(warning -> warning.contains("\"Deliver\": [\"v\"]"));
+      assertThat(run(inbox, "newest", ",\"actions\":{\"Deliver\":[\"_\"]}", inOrder).warnings())
+          .noneMatch(warning -> warning.contains("Deliver"));
+    }
+  }
+
+  @Test
+  void an_adapter_need_not_know_the_steps_that_no_code_stands_for() throws Exception {
+    String work =
+        """
+        *'"Work"'*) if [ $n -lt 2 ]; then n=$((n+1)); answer true; else answer false; fi ;;
+        """;
+    try (BoundedModel job = model("Job")) {
+      assertThat(run(job, "done", "", work).verdict()).isEqualTo(Verdict.HOLDS);
+      assertThat(run(job, "done", ",\"actions\":{\"Work\":[]}", work).actions())
+          .containsOnlyKeys("Work");
+    }
+  }
+
+  @Test
+  void an_error_refuses_a_step_that_no_state_allows_and_causes_a_warning() throws Exception {
+    String steps =
+        """
+        *'"Set"'*'"Off"'*) exit 1 ;;
+        *'"Set"'*'[7]'*) echo '{"error":"too bright"}' ;;
+        *'"Set"'*|*'"Force"'*) n=$args; answer true ;;
+        *'"Raise"'*) n=$((n+args)); answer true ;;
+        """;
+    try (BoundedModel dimmer = model("Dimmer")) {
+      TrialReport report = run(dimmer, "level", "", steps);
+
+      assertThat(report.verdict()).isEqualTo(Verdict.HOLDS);
+      assertThat(report.warnings()).singleElement().asString().contains("Set(7)", "too bright");
+    }
+  }
+}

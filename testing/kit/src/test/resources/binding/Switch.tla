@@ -1,0 +1,6 @@
+---- MODULE Switch ----
+VARIABLE on
+Init == on = FALSE
+Turn(to) == on' = to
+Next == \E to \in BOOLEAN : Turn(to)
+====
