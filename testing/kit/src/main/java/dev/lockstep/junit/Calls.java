@@ -239,8 +239,9 @@ public final class Calls implements AutoCloseable {
 
   /** Lets the drive that is calling the driver see the failures, wherever this object is kept. */
   private void joinDrive() {
-    if (drive == null) {
-      drive = UnreadFailures.current();
+    UnreadFailures current = UnreadFailures.current();
+    if (current != null) {
+      drive = current;
     }
   }
 

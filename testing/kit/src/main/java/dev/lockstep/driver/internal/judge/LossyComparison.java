@@ -86,9 +86,10 @@ final class LossyComparison {
 
   /** Compares each item that has a collection with the element of the set that it stands for. */
   private static @Nullable Loss inElements(Collection<TlaValue> items, Collection<TlaValue> set) {
+    Counterparts counterparts = new Counterparts(set);
     for (TlaValue item : items) {
       if (canLose(item) && !set.contains(item)) {
-        Loss loss = counterpart(item, set).map(element -> find(item, element)).orElse(null);
+        Loss loss = counterparts.of(item).map(element -> find(item, element)).orElse(null);
         if (loss != null) {
           return loss;
         }
@@ -104,6 +105,7 @@ final class LossyComparison {
     Map<TlaValue, TlaValue> images = ValueParts.entries(spec);
     Map<String, TlaValue> keys = new HashMap<>();
     images.keySet().forEach(key -> keys.put(LoggedValue.keyText(key), key));
+    Counterparts counterparts = new Counterparts(images.keySet());
     Set<TlaValue> used = new HashSet<>();
     for (Map.Entry<TlaValue, TlaValue> entry : ValueParts.entries(shown).entrySet()) {
       TlaValue key = keys.get(LoggedValue.keyText(entry.getKey()));
@@ -111,7 +113,7 @@ final class LossyComparison {
         // A variant can be shown under its tag, while the spec has it in the field "value".
         key =
             ValueParts.isCompound(entry.getKey())
-                ? counterpart(entry.getKey(), images.keySet()).orElse(null)
+                ? counterparts.of(entry.getKey()).orElse(null)
                 : keys.get("value");
       } else if (!used.add(key)) {
         return Loss.KEY;
@@ -127,14 +129,28 @@ final class LossyComparison {
     return null;
   }
 
-  private static Optional<TlaValue> counterpart(TlaValue shown, Collection<TlaValue> candidates) {
-    LoggedValue logged = LoggedValue.of(shown);
-    Optional<TlaValue> match = candidates.stream().filter(logged::matches).findFirst();
-    if (match.isPresent()) {
-      return match;
+  /** Finds the element or key of the spec for which a shown value stands. */
+  private static final class Counterparts {
+    private final Collection<TlaValue> candidates;
+    private final Map<LoggedValue, TlaValue> byLoggedForm = new HashMap<>();
+
+    Counterparts(Collection<TlaValue> candidates) {
+      this.candidates = candidates;
     }
-    Object contents = contents(shown);
-    return candidates.stream().filter(other -> contents(other).equals(contents)).findFirst();
+
+    Optional<TlaValue> of(TlaValue shown) {
+      if (byLoggedForm.isEmpty()) {
+        candidates.forEach(candidate -> byLoggedForm.put(LoggedValue.of(candidate), candidate));
+      }
+      LoggedValue logged = LoggedValue.of(shown);
+      return Optional.ofNullable(byLoggedForm.get(logged))
+          .or(() -> candidates.stream().filter(logged::matches).findFirst())
+          .or(() -> withContents(contents(shown)));
+    }
+
+    private Optional<TlaValue> withContents(Object contents) {
+      return candidates.stream().filter(other -> contents(other).equals(contents)).findFirst();
+    }
   }
 
   private static boolean isCollection(TlaValue value) {
