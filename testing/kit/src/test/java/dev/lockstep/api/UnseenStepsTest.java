@@ -156,6 +156,39 @@ class UnseenStepsTest {
     }
   }
 
+  static final class Wheels {
+    @Variable final Map<String, Integer> digit = new TreeMap<>(Map.of("a", 0, "b", 0, "c", 0, "d", 0, "e", 0));
+
+    @Action
+    boolean turn(String wheel) {
+      return digit.getOrDefault(wheel, 0) < 6 && digit.merge(wheel, 1, Integer::sum) > 0;
+    }
+
+    @Action
+    boolean wrap(String wheel) {
+      return digit.replace(wheel, 6, 0);
+    }
+  }
+
+  /** Does the work of a call only when it is told to. */
+  static final class SlowAdder {
+    @Variable int total;
+    @Variable int owner;
+
+    @Action
+    boolean add(int process) {
+      boolean isFree = owner == 0 && total < 3;
+      owner = isFree ? process : owner;
+      return isFree;
+    }
+
+    @Action
+    void write(int process) {
+      total += owner == process ? 1 : 0;
+      owner = owner == process ? 0 : owner;
+    }
+  }
+
   static final class Bell {
     @Variable int rings;
     private final int loudness;
@@ -293,6 +326,26 @@ class UnseenStepsTest {
     holding(DIAL.drive((Setup setup) -> new Dial(position(setup), "left")));
     assertThat(violated(DIAL.drive((Setup setup) -> new Dial(position(setup), "right"))))
         .contains("expected \"left\"");
+  }
+
+  @Test
+  void a_symmetry_does_not_rename_what_the_code_shows() {
+    Result result = Design.of("unseen/Wheels.tla").driver(Wheels::new).steps(0).run();
+
+    assertThat(holding(result)).contains("the SYMMETRY is used", "2,310 of 2,310 steps");
+  }
+
+  @Test
+  void an_internal_name_may_enclose_the_actions() {
+    holding(ADDERS.driver(() -> new Adder(1)).internal("Rest").run());
+    violated(ADDERS.driver(() -> new Adder(2)).internal("Rest").run());
+  }
+
+  @Test
+  void an_internal_action_that_has_a_method_is_also_called() {
+    Result result = ADDERS.driver(SlowAdder::new).internal("Write", "Unlock").run();
+
+    assertThat(holding(result)).contains("all 3 actions taken wherever");
   }
 
   @Test

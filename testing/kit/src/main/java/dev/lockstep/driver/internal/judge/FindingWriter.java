@@ -74,11 +74,10 @@ final class FindingWriter {
     return run.reversed();
   }
 
+  /** Returns the candidate to show. A call usually runs to its end, so that is the farthest one. */
   private Candidate current() {
-    return levels.getLast().stream()
-        .filter(Candidate::isSound)
-        .findFirst()
-        .orElse(levels.getLast().getFirst());
+    List<Candidate> all = space.hasInternalSteps() ? levels.getLast().reversed() : levels.getLast();
+    return all.stream().filter(Candidate::isSound).findFirst().orElse(all.getFirst());
   }
 
   Finding wrongStart(SortedMap<Place, LoggedValue> observed, String message) {
