@@ -7,8 +7,10 @@ import dev.lockstep.driver.Setup;
 import dev.lockstep.junit.Calls;
 import dev.lockstep.tlc.Verdict;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -157,7 +159,9 @@ class UnseenStepsTest {
   }
 
   static final class Wheels {
-    @Variable final Map<String, Integer> digit = new TreeMap<>(Map.of("a", 0, "b", 0, "c", 0, "d", 0, "e", 0));
+    @Variable
+    final Map<String, Integer> digit =
+        new TreeMap<>(Map.of("a", 0, "b", 0, "c", 0, "d", 0, "e", 0));
 
     @Action
     boolean turn(String wheel) {
