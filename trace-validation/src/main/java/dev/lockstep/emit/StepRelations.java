@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Generates a version of the next-state relation that allows only the steps of one action. The
@@ -17,7 +18,8 @@ import java.util.Optional;
  */
 final class StepRelations {
 
-  private final Relation next;
+  private final Relation whole;
+  private final Function<String, Optional<Relation>> around;
   private final FreshNames names;
   private final String entry;
   private final Optional<String> argumentsFit;
@@ -26,12 +28,19 @@ final class StepRelations {
   /**
    * Creates a generator for the restrictions of {@code next}.
    *
+   * @param around returns the relation split at the applications of an action, if it can
    * @param entry the name of the parameter that holds the trace entry
    * @param argumentsFit the operator that compares the logged arguments with those of an
    *     application; empty if no arguments were logged
    */
-  StepRelations(Relation next, FreshNames names, String entry, Optional<String> argumentsFit) {
-    this.next = next;
+  StepRelations(
+      Relation next,
+      Function<String, Optional<Relation>> around,
+      FreshNames names,
+      String entry,
+      Optional<String> argumentsFit) {
+    this.whole = next;
+    this.around = around;
     this.names = names;
     this.entry = entry;
     this.argumentsFit = argumentsFit;
@@ -44,7 +53,7 @@ final class StepRelations {
 
   /** Returns the unrestricted next-state relation. */
   TlaBlock any() {
-    return next instanceof Relation.Call call ? TlaBlock.of(call.text()) : text(next);
+    return whole instanceof Relation.Call call ? TlaBlock.of(call.text()) : text(whole);
   }
 
   /**
@@ -52,6 +61,7 @@ final class StepRelations {
    * result is empty if the spec has no such action.
    */
   Optional<String> stepsOf(String action) throws CannotEmitException {
+    Relation next = around.apply(action).orElse(whole);
     if (!next.applies(action)) {
       return Optional.empty();
     }
@@ -101,8 +111,8 @@ final class StepRelations {
               + action
               + " is inside "
               + call.operator()
-              + ", which is local or belongs to an instantiated module, so another module cannot"
-              + " copy it");
+              + ", which is local or belongs to an instantiated module, or applies the action"
+              + " indirectly, so another module cannot copy it");
     }
     List<TlaBlock> ways = new ArrayList<>();
     if (call.operator().equals(action)) {

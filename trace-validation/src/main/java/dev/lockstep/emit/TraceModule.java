@@ -8,6 +8,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecOutline.Relation;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.value.TlaValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,6 +80,10 @@ final class TraceModule {
     StepRelations steps =
         new StepRelations(
             next,
+            action ->
+                spec instanceof ActionNames.Source source
+                    ? source.actionNames().relationAround(action)
+                    : Optional.empty(),
             names,
             vocabulary.get("entry"),
             arguments ? Optional.of(vocabulary.get("ArgumentsFit")) : Optional.empty());

@@ -35,8 +35,8 @@ public interface ActionFilter {
 
   /**
    * Returns whether this filter accepts the operator {@code name} with {@code arguments}. A step is
-   * taken if the filter accepts any of the nested calls that lead from the next-state relation to
-   * the step.
+   * taken if the filter accepts any call that the step belongs to: one of the nested calls that
+   * lead from the next-state relation to the step's action, or a true call inside that action.
    */
   boolean wants(String name, List<TlaValue> arguments);
 

@@ -80,14 +80,16 @@ public interface Spec extends AutoCloseable {
   Reduction reduction();
 
   /**
-   * Returns the parameter names of every operator through which the next-state relation reaches an
-   * action, by operator name. The next-state relation itself is included only if it labels steps.
+   * Returns the parameter names of every action that the next-state relation reaches, by name. That
+   * includes groups of actions, and the helpers and branches inside actions. The next-state
+   * relation itself is included only if it has a part that is not a plain application of an action.
    */
   SortedMap<String, List<String>> actions();
 
   /**
    * Returns the names that label steps. These are the names in {@link #actions} that can be the
-   * innermost call of a step. The other operators only enclose such calls.
+   * {@linkplain SpecStep#action action} of a step. The other operators enclose such calls, or occur
+   * inside them.
    */
   Set<String> actionLabels();
 

@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param calls the nested operator calls that lead from the next-state relation to the action,
  *     outermost first. The last one is the action itself. An unnamed disjunct has the name of the
- *     enclosing operator
+ *     enclosing operator. If a filter has selected the step by a call inside the action, that call
+ *     precedes the last one
  * @param target the state after the step
  */
 public record SpecStep(List<ActionCall> calls, SpecState target) {
@@ -17,7 +18,7 @@ public record SpecStep(List<ActionCall> calls, SpecState target) {
     calls = List.copyOf(calls);
   }
 
-  /** Returns the innermost call, which is the label of this step. */
+  /** Returns the last call, which is the label of this step. */
   public ActionCall action() {
     return calls.getLast();
   }

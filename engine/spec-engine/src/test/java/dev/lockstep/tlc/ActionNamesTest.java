@@ -1,5 +1,6 @@
 package dev.lockstep.tlc;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -196,7 +198,7 @@ class ActionNamesTest {
               Map.of("Handle", List.of(), "Receive", List.of(), "Take", List.of("m", "n")),
               Set.of("Arm"));
 
-      assertThat(names.operators().get("Take").choices()).containsExactly("m", "n");
+      assertThat(requireNonNull(names.operators().get("Take")).choices()).containsExactly("m", "n");
       assertThat(view.actions().get("Take")).containsExactly("m", "n");
       assertThat(steps(view, ActionFilter.ALL))
           .contains("Handle(1) -> 21", "Receive(2) -> 22", "Take(1, -) -> 34", "Take(2, 6) -> 36")
@@ -254,7 +256,7 @@ class ActionNamesTest {
         .toList();
   }
 
-  private static ActionCall call(String name, String arguments) {
+  private static ActionCall call(String name, @Nullable String arguments) {
     List<TlaValue> values = new ArrayList<>();
     for (String argument : arguments == null ? new String[0] : arguments.split(" +", -1)) {
       values.add(new TlaValue.Int(Integer.parseInt(argument)));

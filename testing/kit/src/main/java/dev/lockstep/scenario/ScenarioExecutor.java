@@ -262,7 +262,7 @@ final class ScenarioExecutor<M> implements AutoCloseable {
 
   private List<String> impossible(Scenario.Block block) throws ScenarioException, SpecException {
     String name = block.command().replaceFirst("\\(.*", "").strip();
-    if (!spec.actionLabels().contains(name)) {
+    if (!spec.actions().containsKey(name)) {
       throw new ScenarioException(
           block.line(),
           spec.module()

@@ -19,6 +19,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -299,6 +301,14 @@ public final class RunValidator {
     List<String> observable = new ArrayList<>(spec.variables());
     if (!mapping.equals(Mapping.NONE) && mapped.getFirst() instanceof TranslatedSource translated) {
       translated.checkActionsAreUsed(spec);
+      if (translated.leavesOutOthers()) {
+        // An event does not become a step only because it has the name of a helper, such as Send.
+        SortedMap<String, List<String>> actions = ActionNames.principalActions(spec);
+        SortedMap<String, List<String>> named = new TreeMap<>(names[0].actions());
+        named.keySet().retainAll(translated.actionNames());
+        actions.putAll(named);
+        names[0] = new SpecNames(actions, names[0].variables(), names[0].words());
+      }
       translated.observedNames().stream()
           .filter(new DefinedPlaces(spec)::isDefinition)
           .forEach(observable::add);

@@ -40,6 +40,10 @@ public final class MappingCheck {
     values.add(value);
   }
 
+  List<String> actionNames() {
+    return actions.stream().map(use -> use.action().text()).distinct().toList();
+  }
+
   List<String> observedNames() {
     return variables.stream().map(LocatedName::text).distinct().toList();
   }

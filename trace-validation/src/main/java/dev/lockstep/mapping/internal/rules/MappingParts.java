@@ -91,6 +91,11 @@ public final class MappingParts {
     check.checkUsed(file, spec);
   }
 
+  /** Returns the names of the actions to which the rules translate events. */
+  public List<String> actionNames() {
+    return check.actionNames();
+  }
+
   /** Returns the names of the variables and definitions that the rules observe. */
   public List<String> observedNames() {
     return check.observedNames();

@@ -646,6 +646,16 @@ public final class LayoutSource implements TranslatedSource, GuessingSource, Rep
   }
 
   @Override
+  public boolean leavesOutOthers() {
+    return translator.parts().othersNotModelled;
+  }
+
+  @Override
+  public List<String> actionNames() {
+    return translator.parts().actionNames();
+  }
+
+  @Override
   public void checkActionsAreUsed(Spec spec) throws TraceException {
     translator.parts().checkActionsAreUsed(spec);
   }

@@ -289,6 +289,16 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
   }
 
   @Override
+  public boolean leavesOutOthers() {
+    return translator.parts().othersNotModelled;
+  }
+
+  @Override
+  public List<String> actionNames() {
+    return translator.parts().actionNames();
+  }
+
+  @Override
   public void checkActionsAreUsed(Spec spec) throws TraceException {
     translator.parts().checkActionsAreUsed(spec);
     if (source instanceof ItfReader itf && !translator.hasActions()) {

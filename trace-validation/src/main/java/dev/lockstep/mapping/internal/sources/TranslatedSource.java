@@ -16,6 +16,12 @@ public interface TranslatedSource extends TraceSource {
    */
   void checkActionsAreUsed(Spec spec) throws TraceException;
 
+  /** Returns whether the mapping leaves out the events for which it and the spec have no name. */
+  boolean leavesOutOthers();
+
+  /** Returns the names of the actions to which the rules of the mapping translate events. */
+  List<String> actionNames();
+
   /** Returns the names of the variables and definitions that the rules of the mapping observe. */
   List<String> observedNames();
 }

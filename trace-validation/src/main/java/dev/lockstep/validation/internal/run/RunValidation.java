@@ -17,6 +17,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.failure.UndecidedActionException;
 import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
@@ -137,6 +138,15 @@ final class RunValidation {
                   name ->
                       sources.stream().mapToLong(source -> source.reportedOmissions(name)).sum());
     } catch (EventEvaluationException e) {
+      if (e.getCause() instanceof UndecidedActionException undecided) {
+        return result(
+            Verdict.INCONCLUSIVE,
+            unsearched(),
+            Optional.empty(),
+            Optional.of(
+                ValidationReason.UNSUPPORTED_STEP.with(
+                    undecided.getMessage() + "; log the action that applies it")));
+      }
       if (!schedule.hasGapWithin(Long.MAX_VALUE)) {
         throw e;
       }

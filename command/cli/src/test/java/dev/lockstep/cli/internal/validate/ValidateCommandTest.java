@@ -70,6 +70,32 @@ class ValidateCommandTest {
   }
 
   @Test
+  void an_event_with_the_name_of_a_helper_is_skipped_unless_a_rule_names_it() throws IOException {
+    String spec =
+        log(
+            "Bell.tla",
+            """
+            ---- MODULE Bell ----
+            VARIABLES rung, sent
+            Init == rung = FALSE /\\ sent = {}
+            Send(m) == sent' = sent \\cup {m}
+            Ring == ~rung /\\ rung' = TRUE /\\ Send("ring")
+            Next == Ring
+            ====
+            """);
+    log("Bell.cfg", "INIT Init NEXT Next");
+    String header = "{\"lockstep-trace\":1,\"spec\":\"Bell\",\"constants\":{}}\n";
+    String run = log("a", header + "{\"action\":\"Ring\"}\n{\"action\":\"Send\"}\n");
+    String mapping = "{\"lockstep-mapping\":1,\"others\":\"not-modelled\",\"actions\":{%s}}";
+    List<String> command = List.of("validate", spec, run, "--mapping");
+
+    CommandRun.of(command, log("skips.json", mapping.formatted(""))).assertSucceeded();
+    CommandRun.of(command, log("names.json", mapping.formatted("\"Send\":\"Send\"")))
+        .assertViolated()
+        .contains("Send is not enabled");
+  }
+
+  @Test
   void constants_of_a_header_replace_values_and_definitions_of_every_kind() throws IOException {
     log(
         "Shop.tla",

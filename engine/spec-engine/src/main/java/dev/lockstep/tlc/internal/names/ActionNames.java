@@ -2,11 +2,13 @@ package dev.lockstep.tlc.internal.names;
 
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -94,6 +96,13 @@ public interface ActionNames {
    * do.
    */
   SortedMap<String, Operator> operators();
+
+  /**
+   * Returns the text of the next-state relation, split wherever it applies an action. An
+   * application that another module cannot reproduce is {@linkplain
+   * SpecOutline.Relation.Call#hidden hidden}. The result is empty if the outline has no relation.
+   */
+  Optional<SpecOutline.Relation> relationAround(String action);
 
   /** Returns a view that omits no steps. */
   default Spec view(Map<String, List<String>> names) {

@@ -137,8 +137,8 @@ final class LabelSearch {
     List<List<OpDefNode>> labels = conjuncts.stream().map(one -> labels(one, scope)).toList();
     Comparator<Integer> preference =
         Comparator.<Integer, Boolean>comparing(i -> !mentionsArgument(conjuncts.get(i), scope))
-            .thenComparing(i -> -variables(List.of(conjuncts.get(i)), true).size())
-            .thenComparing(i -> uses().getOrDefault(labels.get(i).getFirst(), 0));
+            .thenComparingInt(i -> -variables(List.of(conjuncts.get(i)), true).size())
+            .thenComparingInt(i -> uses().getOrDefault(labels.get(i).getFirst(), 0));
     return IntStream.range(0, conjuncts.size())
         .filter(i -> !labels.get(i).isEmpty())
         .boxed()

@@ -111,6 +111,18 @@ final class OperatorScan {
     return contents.get(formula.node());
   }
 
+  /** Returns the operators that a formula of the spec's text applies. */
+  BitSet namesIn(SemanticNode formula) {
+    Contents found = contents.get(formula);
+    if (found != null) {
+      return found.names();
+    }
+    // Rewriting has split the formula, or it is a state predicate.
+    BitSet names = new BitSet();
+    TlcNodes.children(formula).forEach(child -> names.or(namesIn(child)));
+    return names;
+  }
+
   /** Returns whether a scanned formula applies one of the operators. */
   boolean applies(Formula formula, BitSet operators) {
     Contents found = contents(formula);

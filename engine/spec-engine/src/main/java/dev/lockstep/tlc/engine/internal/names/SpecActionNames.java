@@ -2,12 +2,14 @@ package dev.lockstep.tlc.engine.internal.names;
 
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Exists;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Node;
 import dev.lockstep.tlc.engine.internal.names.Labelling.Plan;
 import dev.lockstep.tlc.engine.internal.names.StaticEffects.Effect;
+import dev.lockstep.tlc.engine.internal.syntax.OutlineBuilder;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -73,6 +76,14 @@ public final class SpecActionNames implements ActionNames {
   @Override
   public boolean isSecondary(String name) {
     return membership.actions().containsKey(name) && !spec.next().parameters().containsKey(name);
+  }
+
+  @Override
+  public Optional<SpecOutline.Relation> relationAround(String action) {
+    spec.lock().checkOpen();
+    int number = membership.scan.numberOf(action);
+    return OutlineBuilder.relationAround(
+        spec.tool(), action, node -> number >= 0 && membership.scan.namesIn(node).get(number));
   }
 
   @Override

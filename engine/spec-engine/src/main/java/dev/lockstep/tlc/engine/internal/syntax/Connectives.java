@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LevelConstants;
@@ -139,14 +141,19 @@ public final class Connectives {
   }
 
   /** Returns the text of a negation or an {@code UNCHANGED} that this class made, or else null. */
-  static @Nullable String text(SemanticNode node) {
+  static @Nullable String text(SemanticNode node, Function<SemanticNode, String> source) {
     ExprOrOpArgNode operand = addedAround(node, ToolGlobals.OPCODE_lnot);
     if (operand != null) {
       ExprOrOpArgNode twice = addedAround(operand, ToolGlobals.OPCODE_lnot);
-      return twice != null ? SourceText.of(twice) : "~(" + SourceText.of(operand) + ")";
+      if (twice != null) {
+        return source.apply(twice);
+      }
+      String inner =
+          Objects.requireNonNullElseGet(text(operand, source), () -> source.apply(operand));
+      return "~(" + inner.replace("\n", "\n  ") + ")";
     }
-    operand = addedAround(node, ToolGlobals.OPCODE_unchanged);
-    return operand == null ? null : "UNCHANGED " + SourceText.of(operand);
+    ExprOrOpArgNode subscript = addedAround(node, ToolGlobals.OPCODE_unchanged);
+    return subscript == null ? null : "UNCHANGED " + source.apply(subscript);
   }
 
   @SuppressWarnings("ReferenceEquality") // only an added node has the position of its operand

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
@@ -47,8 +48,17 @@ public final class OutlineBuilder {
   private final Set<OpDefNode> local = new HashSet<>();
   private int nodes;
 
-  private OutlineBuilder(FastTool tool) {
+  /** The action for which the relation is split beyond its named actions, if there is one. */
+  private final String action;
+
+  private final Predicate<SemanticNode> appliesAction;
+  private final Connectives connectives;
+
+  private OutlineBuilder(FastTool tool, String action, Predicate<SemanticNode> appliesAction) {
     this.tool = tool;
+    this.action = action;
+    this.appliesAction = appliesAction;
+    this.connectives = new Connectives(tool);
     ModuleNode root = tool.getSpecProcessor().getRootModule();
     visible.add(root.getName().toString());
     for (ModuleNode extended : root.getExtendedModuleSet()) {
@@ -57,8 +67,14 @@ public final class OutlineBuilder {
   }
 
   public static SpecOutline outline(FastTool tool, List<Path> modules) {
-    OutlineBuilder outliner = new OutlineBuilder(tool);
+    OutlineBuilder outliner = new OutlineBuilder(tool, "", node -> false);
     return new SpecOutline(modules, outliner.initial(), outliner.next());
+  }
+
+  /** Returns the relation, split at each formula for which {@code appliesAction} is true. */
+  public static Optional<Relation> relationAround(
+      FastTool tool, String action, Predicate<SemanticNode> appliesAction) {
+    return new OutlineBuilder(tool, action, appliesAction).next();
   }
 
   private Optional<String> initial() {
@@ -149,16 +165,27 @@ public final class OutlineBuilder {
   }
 
   private Relation relation(SemanticNode node, Scope scope) {
-    return switch (node) {
-      case OpApplNode application -> relation(application, scope);
-      case LetInNode let -> let(let, scope);
-      case LabelNode label -> relation(label.getBody(), scope);
-      default -> unnamed(node);
-    };
+    Relation relation =
+        switch (node) {
+          case OpApplNode application -> relation(application, scope);
+          case LetInNode let -> let(let, scope);
+          case LabelNode label -> relation(label.getBody(), scope);
+          default -> unnamed(node);
+        };
+    if (!appliesAction.test(node) || relation.applies(action)) {
+      return relation;
+    }
+    String place = relation instanceof Relation.Call call ? call.operator() : SourceText.of(node);
+    return new Relation.Call(place, List.of(), text(node), Optional.empty(), Set.of(action));
+  }
+
+  private static String text(SemanticNode node) {
+    String rewritten = Connectives.text(node, SourceLines::of);
+    return rewritten != null ? rewritten : SourceLines.of(node);
   }
 
   private static Relation unnamed(SemanticNode node) {
-    return new Relation.Unnamed(SourceLines.of(node));
+    return new Relation.Unnamed(text(node));
   }
 
   private Relation relation(OpApplNode application, Scope scope) {
@@ -176,7 +203,11 @@ public final class OutlineBuilder {
           new Relation.Choice(
               Stream.of(application.getArgs()).map(branch -> relation(branch, scope)).toList());
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> conjunction(application, scope);
-      default -> unnamed(application);
+      default -> {
+        OpApplNode rewritten =
+            appliesAction.test(application) ? connectives.rewrite(application) : null;
+        yield rewritten == null ? unnamed(application) : relation(rewritten, scope);
+      }
     };
   }
 
@@ -214,7 +245,9 @@ public final class OutlineBuilder {
         || scope.open().contains(definition)
         || Stream.of(application.getArgs())
             .anyMatch(argument -> argument.getLevel() > LevelConstants.VariableLevel)) {
-      return new Relation.Call(name, arguments, text, Optional.empty(), Set.of());
+      boolean hides = appliesAction.test(operator.getBody());
+      return new Relation.Call(
+          name, arguments, text, Optional.empty(), hides ? Set.of(action) : Set.of());
     }
     Scope inner = scope.enter(definition, name, Conjunctions.isNextRelation(application, tool));
     if (definition.getBody() instanceof SubstInNode instance) {
@@ -222,6 +255,13 @@ public final class OutlineBuilder {
       return new Relation.Call(name, arguments, text, Optional.empty(), hidden);
     }
     Relation body = relation(definition.getBody(), inner);
+    if (local.contains(definition)
+        && arguments.isEmpty()
+        && !name.equals(action)
+        && body.applies(action)) {
+      // The body has the same meaning here as in its LET.
+      return body;
+    }
     if (local.contains(definition) || definition.isLocal() || !isVisible(definition)) {
       return new Relation.Call(name, arguments, text, Optional.empty(), names(body));
     }
@@ -268,6 +308,19 @@ public final class OutlineBuilder {
 
   private Relation conjunction(OpApplNode application, Scope scope) {
     List<SemanticNode> conjuncts = Conjunctions.flatten(application);
+    if (appliesAction.test(application)) {
+      List<Relation> ways = new ArrayList<>();
+      for (int i = 0; i < conjuncts.size(); i++) {
+        if (appliesAction.test(conjuncts.get(i))) {
+          ways.add(
+              new Relation.Bounded(
+                  texts(conjuncts.subList(0, i)),
+                  relation(conjuncts.get(i), scope),
+                  texts(conjuncts.subList(i + 1, conjuncts.size()))));
+        }
+      }
+      return ways.size() == 1 ? ways.getFirst() : new Relation.Choice(ways);
+    }
     OptionalInt step = Conjunctions.indexOfBaseAction(conjuncts, scope.name(), scope.definition());
     if (step.isEmpty() && scope.outermost()) {
       step = Conjunctions.indexOfStep(conjuncts);
@@ -292,6 +345,6 @@ public final class OutlineBuilder {
   }
 
   private static List<String> texts(List<SemanticNode> conjuncts) {
-    return conjuncts.stream().map(SourceLines::of).toList();
+    return conjuncts.stream().map(OutlineBuilder::text).toList();
   }
 }

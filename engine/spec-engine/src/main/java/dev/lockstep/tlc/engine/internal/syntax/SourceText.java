@@ -31,7 +31,7 @@ public final class SourceText {
       // The source position of @ is that of the whole EXCEPT clause.
       return "@";
     }
-    String rewritten = Connectives.text(node);
+    String rewritten = Connectives.text(node, SourceText::of);
     if (rewritten != null) {
       return rewritten;
     }
