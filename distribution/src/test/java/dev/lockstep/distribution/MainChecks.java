@@ -127,6 +127,9 @@ class MainChecks {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> check.check(read("7".repeat(1001))))
         .withMessageContaining("a number has more than 1,000 characters");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> check.check(read("1e99999999999")))
+        .withMessageContaining("a number is too large to be read");
   }
 
   @ConcurrentTest(schedules = 3)

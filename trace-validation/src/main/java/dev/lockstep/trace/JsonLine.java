@@ -63,7 +63,7 @@ public final class JsonLine implements AutoCloseable {
    * the tokens that it expected.
    */
   private static final Pattern ADVICE =
-      Pattern.compile("(?s)(?:: was expecting|: enable `| \\(not recognized as one since).*");
+      Pattern.compile("(?s)(?:: was expecting|: enable [`J]| \\(not recognized as one since).*");
 
   private static final JsonLimits LIMITS =
       new JsonLimits(MAX_DEPTH, MAX_DIGITS, Integer.MAX_VALUE, MAX_TOKENS);

@@ -41,7 +41,7 @@ final class JsonEventReader {
       Pattern.compile("Unrecognized token '(?:t|tr|tru|f|fa|fal|fals|n|nu|nul)'");
 
   /** Matches the parser's advice to enable one of its features, which is of no use to our users. */
-  private static final Pattern PARSER_ADVICE = Pattern.compile(": enable `.*");
+  private static final Pattern PARSER_ADVICE = Pattern.compile(": enable [`J].*");
 
   private static final String HINT =
       "A log has one JSON object per line; docs/reference/histories.md describes it.";
@@ -83,9 +83,12 @@ final class JsonEventReader {
     } catch (JsonLimitException e) {
       throw new HistoryException(file, events.eventLine, limitMessage(e), HistoryLimits.HINT);
     } catch (NumberFormatException e) {
-      throw new HistoryException(
-          file, events.eventLine, "a number is too large to be read", HistoryLimits.HINT);
+      throw events.numberTooLarge();
     } catch (JsonProcessingException e) {
+      // Older releases of Jackson wrap this exception.
+      if (e.getCause() instanceof NumberFormatException) {
+        throw events.numberTooLarge();
+      }
       HistoryException incomplete =
           new HistoryException(
               file,
@@ -216,6 +219,11 @@ final class JsonEventReader {
     }
     members.sort(null);
     return new Value.Word("{" + String.join(", ", members) + "}");
+  }
+
+  private HistoryException numberTooLarge() {
+    return new HistoryException(
+        file, eventLine, "a number is too large to be read", HistoryLimits.HINT);
   }
 
   private HistoryException problem(String problem) {
