@@ -48,6 +48,7 @@ class AssignedValuesTest {
                    /\\ UNCHANGED <<day, users, line>>
           Read(v) == v = code /\\ UNCHANGED vars
           Next == Tick \\/ Wait \\/ Close \\/ Read(code) \\/ \\E n \\in Name : Join(n) \\/ Promote(n) \\/ Quit(n)
+          Status == IF day > 9000 THEN "closed" ELSE day
           Spec == Init /\\ [][Next]_vars
           ====
           """,
@@ -75,6 +76,8 @@ class AssignedValuesTest {
           'code':'open'                      | VIOLATED
           'code':true                        | this may be a fault
           'code':'1'                         | Only the representation differs
+          'Status':'open'                    | VIOLATED
+          'Status':true                      | this may be a fault
           'echo':'open'                      | VIOLATED
           'price':{'ann':0,'bob':0,'eve':2}  | VIOLATED
           'price/eve':2                      | VIOLATED

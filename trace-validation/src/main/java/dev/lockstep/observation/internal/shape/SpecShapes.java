@@ -5,6 +5,7 @@ import dev.lockstep.tlc.Configuration;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.term.Definition;
@@ -22,8 +23,8 @@ import java.util.WeakHashMap;
 
 /**
  * The shapes that the text of a spec assigns to its variables and passes to its actions. The
- * analysis ignores guards, so it also sees the actions that no sample of steps reaches. Instances
- * are thread-safe once {@link #of} has returned them.
+ * analysis ignores guards, so it also sees the actions that no sample of steps reaches. This class
+ * is thread-safe.
  */
 public final class SpecShapes {
 
@@ -40,6 +41,8 @@ public final class SpecShapes {
 
   private final Map<String, Shape> variables = new HashMap<>();
   private final Map<Parameter, Shape> parameters = new HashMap<>();
+  private final Map<String, Definition> definitions = new HashMap<>();
+  private final Map<Definition, Shape> defined = new HashMap<>();
   private final Set<String> actions;
   private final ExpressionShapes expressions;
 
@@ -77,9 +80,12 @@ public final class SpecShapes {
     return new SpecShapes(Set.of(), Map.of());
   }
 
-  /** Returns the shape of a variable. */
-  public Shape variable(String name) {
-    return variables.getOrDefault(name, Shape.UNKNOWN);
+  /** Returns the shape of the variable or the definition with which a place begins. */
+  public synchronized Shape variable(String name) {
+    Definition definition = definitions.get(Application.nameIn(name));
+    return definition == null
+        ? variables.getOrDefault(name, Shape.UNKNOWN)
+        : defined.computeIfAbsent(definition, one -> expressions.of(one.body(), Scope.EMPTY));
   }
 
   /** Returns the shape of an action's argument, which is counted from 0. */
@@ -89,6 +95,7 @@ public final class SpecShapes {
 
   /** Repeats the assignments until no value flows to a further place. */
   private void add(ModuleTree module, Configuration config) {
+    definitions.putAll(module.definitions());
     for (int round = 0; round < MAX_ROUNDS; round++) {
       for (String keyword : List.of("SPECIFICATION", "INIT", "NEXT")) {
         for (String name : config.names(keyword)) {
