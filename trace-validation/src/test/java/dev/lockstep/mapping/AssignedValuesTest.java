@@ -132,6 +132,7 @@ class AssignedValuesTest {
           'state':{'line/0':4}             | counts from 1
           'state':{'line/0':4,'line/1':5}  | counts from 1
           'state':{'line':{'0':4,'1':5}}   | this may be a fault
+          'state':{'line/0':4,'day':1}     | VIOLATED
           'state':{'line/1':5}             | VIOLATED
           'state':{'line/3':5}             | VIOLATED
           """)

@@ -424,15 +424,15 @@ public final class RepresentationCheck {
   private boolean agrees(
       TraceEvent event, SpecState before, SpecState after, List<Mismatch> differences) {
     List<Claim> claims = claims(event);
-    Optional<Place> fromZero = placeFromZero(event, claims, after);
-    if (fromZero.isPresent()) {
-      // The other positions in the event are then shifted too, so none of them can be compared.
+    Set<String> shifted = new HashSet<>();
+    for (Place place : placesFromZero(event, claims, after)) {
+      // The variable's other positions are then shifted too, so none of them can be compared.
+      shifted.add(place.variable());
       differences.add(
           Mismatch.guess(
-              fromZero.get()
-                  + " has the position 0, but the spec counts from 1; add 1 to the positions"));
-      return true;
+              place + " has the position 0, but the spec counts from 1; add 1 to the positions"));
     }
+    claims.removeIf(claim -> shifted.contains(claim.place().variable()));
     for (Claim claim : claims) {
       if (agreesExactly(TraceEvent.ANY.withClaims(List.of(claim)), before, after)) {
         continue;
@@ -444,7 +444,8 @@ public final class RepresentationCheck {
       differences.add(difference.get());
     }
     for (Map.Entry<String, List<Change>> delta : event.delta().entrySet()) {
-      if (!agreesExactly(delta.getKey(), delta.getValue(), before, after)) {
+      if (!shifted.contains(delta.getKey())
+          && !agreesExactly(delta.getKey(), delta.getValue(), before, after)) {
         if (!agreesLoosely(delta.getKey(), delta.getValue(), before, after)) {
           return false;
         }
@@ -459,8 +460,8 @@ public final class RepresentationCheck {
     return true;
   }
 
-  /** Returns a place or the path of a change that counts the positions of a sequence from 0. */
-  private Optional<Place> placeFromZero(TraceEvent event, List<Claim> claims, SpecState state) {
+  /** Returns the places and the paths of changes that count the positions of a sequence from 0. */
+  private List<Place> placesFromZero(TraceEvent event, List<Claim> claims, SpecState state) {
     List<Place> places = new ArrayList<>(claims.stream().map(Claim::place).toList());
     event
         .delta()
@@ -469,7 +470,7 @@ public final class RepresentationCheck {
                 changes.stream()
                     .map(change -> change.path().stream().<Place.Segment>map(Place.Key::new))
                     .forEach(path -> places.add(new Place(variable, path.toList()))));
-    return places.stream().filter(place -> otherTypes.countsFromZero(place, state)).findFirst();
+    return places.stream().filter(place -> otherTypes.countsFromZero(place, state)).toList();
   }
 
   /** Returns the differences without the notes on kinds of values that the spec can have too. */
