@@ -114,6 +114,15 @@ class AssignedValuesTest {
   }
 
   @Test
+  void a_change_need_not_show_a_flag_of_presence() throws Exception {
+    String event =
+        "'action':'Join','delta':{'users':[{'op':'SetKey','args':['ann',{'visits':%d,'vip':false}]}]}";
+
+    assertThat(JobLogs.result(validate(event.formatted(1)))).contains("this may be a fault");
+    assertThat(JobLogs.result(validate(event.formatted(2)))).contains("VIOLATED");
+  }
+
+  @Test
   void a_flag_that_the_log_has_shown_is_compared() throws Exception {
     LogReport report =
         validate(

@@ -87,6 +87,13 @@ public final class TolerantComparison {
     return matchesAt(pattern, place.path(), variable(place, state));
   }
 
+  /** Returns whether the result of logged changes fits a variable without some defaults. */
+  public boolean matchesResult(TlaValue result, String variable, SpecState state) {
+    // The unchanged parts come from the spec, so their fields do not count as shown.
+    Part whole = variable(Place.of(variable), state);
+    return matches(new ValuePattern.Is(LoggedValue.of(result)), whole.value(), whole.history());
+  }
+
   private void noteKeys(LoggedValue logged) {
     if (logged instanceof LoggedValue.Fields fields) {
       sample.addLogged(fields.values().keySet());

@@ -569,9 +569,9 @@ public final class RepresentationCheck {
         : found
             + ", which omits default values of the spec's "
             + Observations.cut(LoggedValue.of(there.get()))
-            + ", or writes them differently; log them too, as with getOrDefault, or observe only"
-            + " the keys that are present, each as a place VARIABLE/KEY, in the log or in a"
-            + " mapping's \"variables\"";
+            + " or a flag that marks an entry as present, or writes them differently; log them too,"
+            + " as with getOrDefault, or observe only the keys that are present, each as a place"
+            + " VARIABLE/KEY, in the log or in a mapping's \"variables\"";
   }
 
   private static List<Change> reread(List<Change> changes, UnaryOperator<LoggedValue> reading) {

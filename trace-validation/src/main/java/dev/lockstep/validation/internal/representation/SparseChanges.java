@@ -5,8 +5,6 @@ import dev.lockstep.observation.internal.values.DeltaEvaluator;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.Change;
 import dev.lockstep.trace.LoggedValue;
-import dev.lockstep.trace.Place;
-import dev.lockstep.trace.ValuePattern;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -72,8 +70,7 @@ record SparseChanges(
     try {
       TlaValue result =
           evaluator.apply(variable, changes, before.get(variable), after.get(variable));
-      return ofResults.matches(
-          new ValuePattern.Is(LoggedValue.of(result)), Place.of(variable), after);
+      return ofResults.matchesResult(result, variable, after);
     } catch (DeltaEvaluator.InapplicableChangeException e) {
       return false;
     }
