@@ -2,12 +2,15 @@ package dev.lockstep.causality;
 
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Protocol;
+import dev.lockstep.formats.internal.Headers;
 import dev.lockstep.formats.internal.LogErrors;
+import dev.lockstep.formats.internal.ReaderStates;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.trace.TraceSource;
 import dev.lockstep.trace.ValuePattern;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +34,20 @@ final class HeaderMerger {
 
   HeaderMerger(List<TraceSource> sources, List<TraceHeader> headers) {
     this.sources = sources;
-    this.headers = headers;
+    this.headers = new ArrayList<>();
+    for (int log = 0; log < headers.size(); log++) {
+      this.headers.add(withPartialConstants(headers.get(log), sources.get(log)));
+    }
+  }
+
+  /** Marks the constants that a mapping has collected from one log as parts of a set. */
+  private static TraceHeader withPartialConstants(TraceHeader header, TraceSource log) {
+    Set<String> partial = ReaderStates.of(log).partialConstants;
+    SortedMap<String, LoggedValue> constants = new TreeMap<>();
+    header
+        .constants()
+        .forEach((name, value) -> constants.put(partial.contains(name) ? name + "+" : name, value));
+    return Headers.withConstants(header, constants);
   }
 
   TraceHeader join() throws TraceException {

@@ -130,6 +130,12 @@ final class TraceEntries {
     if (!event.tied().isNone()) {
       throw unsupported("hidden steps that are tied to an event");
     }
+    if (event.steps().stuttering() == Stuttering.IF_IMPOSSIBLE) {
+      throw unsupported("an event that is no step if its step is impossible");
+    }
+    if (calls.stream().anyMatch(call -> call.alternatives().size() > 1)) {
+      throw unsupported("an event that is one of several actions");
+    }
     if (calls.stream().anyMatch(call -> !call.like().isEmpty())) {
       throw unsupported("an argument that is described by a pattern");
     }

@@ -2,6 +2,7 @@ package dev.lockstep.mapping;
 
 import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.mapping.internal.rules.ActionRule;
+import dev.lockstep.mapping.internal.rules.ConstantRule;
 import dev.lockstep.mapping.internal.rules.Layout;
 import dev.lockstep.mapping.internal.rules.MappingParser;
 import dev.lockstep.mapping.internal.rules.MappingParts;
@@ -133,10 +134,12 @@ public final class Mapping {
 
   /**
    * Returns whether each run must be read to its end before its first event can be returned. This
-   * is the case if the start state is taken from the first events of every node.
+   * is the case if the start state is taken from the first events of every node, or if a constant
+   * is collected from all events.
    */
   public boolean readsWholeRuns() {
-    return parts.start.filter(StartRule::byNode).isPresent();
+    return parts.start.filter(StartRule::byNode).isPresent()
+        || parts.constants.values().stream().anyMatch(ConstantRule::collects);
   }
 
   /**

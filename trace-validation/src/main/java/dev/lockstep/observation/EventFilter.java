@@ -28,13 +28,26 @@ public record EventFilter(LoggedCall call) implements ActionFilter {
 
   @Override
   public boolean wantsName(String name) {
-    return call.action().equals(name);
+    return call.action().equals(name) || !alternatives(name).isEmpty();
+  }
+
+  /** Returns the filters of the alternatives with this name, if the call has alternatives. */
+  private List<EventFilter> alternatives(String name) {
+    if (call.action().length() <= name.length() || !call.action().contains(name)) {
+      return List.of();
+    }
+    return call.alternatives().stream()
+        .filter(one -> one.action().equals(name))
+        .map(EventFilter::new)
+        .toList();
   }
 
   @Override
   public boolean wants(String name, List<TlaValue> values) {
     if (!call.action().equals(name)) {
-      return false;
+      List<EventFilter> alternatives = alternatives(name);
+      return !alternatives.isEmpty()
+          && alternatives.stream().anyMatch(one -> one.wants(name, values));
     }
     if (call.arguments().isEmpty()) {
       return true;
@@ -59,6 +72,10 @@ public record EventFilter(LoggedCall call) implements ActionFilter {
 
   @Override
   public List<Sketch> sketches(String name) {
+    List<EventFilter> alternatives = alternatives(name);
+    if (!alternatives.isEmpty()) {
+      return alternatives.size() == 1 ? alternatives.getFirst().sketches(name) : List.of();
+    }
     if (call.arguments().isEmpty()) {
       return List.of();
     }

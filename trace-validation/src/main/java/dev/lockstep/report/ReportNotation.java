@@ -67,7 +67,8 @@ final class ReportNotation {
    */
   String shortened(String text, Steps steps) {
     String shorter = text;
-    for (LoggedCall call : steps.calls()) {
+    for (LoggedCall call :
+        steps.calls().stream().flatMap(one -> one.alternatives().stream()).toList()) {
       // A call that has a pattern as an argument is left unchanged.
       if (call.like().isEmpty()) {
         shorter = shorter.replace(call.toString(), parameters.call(read(call), ShortName::of));
@@ -93,7 +94,8 @@ final class ReportNotation {
   }
 
   /** Returns the step that a logged call most likely stands for. */
-  ActionCall read(LoggedCall call) {
+  ActionCall read(LoggedCall logged) {
+    LoggedCall call = logged.alternatives().getFirst();
     List<LoggedValue> arguments = call.arguments().orElse(List.of());
     return new ActionCall(call.action(), arguments.stream().map(this::read).toList());
   }

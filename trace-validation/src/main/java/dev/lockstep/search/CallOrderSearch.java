@@ -144,7 +144,7 @@ final class CallOrderSearch {
       if (!call(next).hasEnd()) {
         break;
       }
-      if (steps.stuttering() == Steps.Stuttering.MAYBE || writes.contains(steps)) {
+      if (steps.isOptional() || writes.contains(steps)) {
         continue;
       }
       List<Node> targets = targets(path.node(), next);

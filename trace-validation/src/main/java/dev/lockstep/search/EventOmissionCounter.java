@@ -135,16 +135,8 @@ final class EventOmissionCounter {
     if (calls.isEmpty() && event.steps().equals(Steps.ANY)) {
       unnamed.add(event, number);
     }
-    for (LoggedCall call : calls) {
-      if (givesAllArguments(call)) {
-        continue;
-      }
-      for (String parameter : arguments(call, parameters)) {
-        arguments
-            .computeIfAbsent(
-                ReportsOmissions.argument(parameter, call.action()), ignored -> new Count())
-            .add(event, number);
-      }
+    for (LoggedCall logged : calls) {
+      logged.alternatives().forEach(call -> countArguments(call, event, number));
     }
     BitSet given = givenByAction.computeIfAbsent(event.action(), ignored -> new BitSet());
     mentioned.clear();
@@ -155,6 +147,18 @@ final class EventOmissionCounter {
       if (!mentioned.get(index)) {
         values[index].add(event, number);
       }
+    }
+  }
+
+  private void countArguments(LoggedCall call, TraceEvent event, long number) {
+    if (givesAllArguments(call)) {
+      return;
+    }
+    for (String parameter : arguments(call, parameters)) {
+      arguments
+          .computeIfAbsent(
+              ReportsOmissions.argument(parameter, call.action()), ignored -> new Count())
+          .add(event, number);
     }
   }
 

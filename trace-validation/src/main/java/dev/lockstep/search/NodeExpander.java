@@ -291,7 +291,10 @@ final class NodeExpander {
     }
     Steps steps = event.steps();
     boolean stutters =
-        steps.stuttering() != Steps.Stuttering.NEVER && before.agrees(node.searchState());
+        steps.stuttering() != Steps.Stuttering.NEVER
+            && before.agrees(node.searchState())
+            && (steps.stuttering() != Steps.Stuttering.IF_IMPOSSIBLE
+                || !isPossible(node.searchState(), steps.calls()));
     if (stutters) {
       sink.accept(successor(node, null, event, node.searchState(), number));
     }
@@ -321,6 +324,17 @@ final class NodeExpander {
               sink);
     }
     report(event, node, taken);
+  }
+
+  /** Returns whether the spec allows the calls in this order, or any step if there are none. */
+  private boolean isPossible(SpecState state, List<LoggedCall> calls) throws SpecException {
+    ActionFilter first = calls.isEmpty() ? ActionFilter.ALL : new EventFilter(calls.getFirst());
+    for (SpecStep step : spec.successors(state, first)) {
+      if (calls.size() < 2 || isPossible(step.target(), calls.subList(1, calls.size()))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

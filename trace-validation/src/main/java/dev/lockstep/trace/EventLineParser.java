@@ -3,6 +3,7 @@ package dev.lockstep.trace;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.trace.internal.gap.GapMark;
 import dev.lockstep.trace.internal.reader.ValueSettings;
+import dev.lockstep.trace.internal.syntax.OptionalSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class EventLineParser {
   private List<String> received = List.of();
   private Optional<List<LoggedCall>> steps = Optional.empty();
   private boolean optional;
+  private Steps.Stuttering stuttering = Steps.Stuttering.NEVER;
   private boolean refused;
   private SortedMap<Place, LoggedValue> state = new TreeMap<>();
   private final SortedMap<String, List<Change>> delta = new TreeMap<>();
@@ -225,7 +227,10 @@ final class EventLineParser {
         json.array(name, index -> calls.add(CallFieldsParser.step(json)));
         steps = Optional.of(calls);
       }
-      case "optional" -> optional = json.truth(name);
+      case "optional" -> {
+        stuttering = stuttering();
+        optional = stuttering != Steps.Stuttering.NEVER;
+      }
       case "refused" -> refused = json.truth(name);
       case "state" -> state = places(json);
       case "delta" -> json.object(name, variable -> delta.put(variable, changes()));
@@ -278,7 +283,17 @@ final class EventLineParser {
       }
       return Steps.NONE;
     }
-    return new Steps(calls, optional ? Steps.Stuttering.MAYBE : Steps.Stuttering.NEVER);
+    return new Steps(calls, stuttering);
+  }
+
+  private Steps.Stuttering stuttering() throws TraceException {
+    if (!json.atString()) {
+      return json.truth("optional") ? Steps.Stuttering.MAYBE : Steps.Stuttering.NEVER;
+    }
+    if (!json.string("optional").equals(OptionalSteps.IF_IMPOSSIBLE)) {
+      throw json.failAtLast(OptionalSteps.EXPECTED, null);
+    }
+    return Steps.Stuttering.IF_IMPOSSIBLE;
   }
 
   /** Reads an object that maps places to values. */

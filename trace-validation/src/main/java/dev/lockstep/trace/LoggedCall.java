@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * An action of the spec with its arguments, as a log gives them. {@code toString} prints {@code ?}
@@ -19,6 +20,8 @@ import java.util.TreeMap;
  */
 public record LoggedCall(
     String action, Optional<List<LoggedValue>> arguments, SortedMap<Integer, ValuePattern> like) {
+
+  private static final String OR = " or ";
 
   /**
    * Copies the arguments and the patterns.
@@ -53,8 +56,81 @@ public record LoggedCall(
     return new LoggedCall(action, Optional.of(arguments));
   }
 
+  /**
+   * Returns the call that stands for any one of several calls. Its action is their names joined by
+   * "or". It has one argument for each of them, which is the array of that call's arguments.
+   *
+   * @throws IllegalArgumentException if the list is empty
+   */
+  public static LoggedCall oneOf(List<LoggedCall> calls) {
+    List<LoggedCall> all = calls.stream().flatMap(call -> call.alternatives().stream()).toList();
+    if (all.isEmpty()) {
+      throw new IllegalArgumentException("a choice needs at least one call");
+    }
+    if (all.size() == 1) {
+      return all.getFirst();
+    }
+    List<LoggedValue> arguments = new ArrayList<>();
+    SortedMap<Integer, ValuePattern> like = new TreeMap<>();
+    for (LoggedCall call : all) {
+      SortedMap<Place, ValuePattern> patterns = new TreeMap<>();
+      call.like.forEach(
+          (index, pattern) -> patterns.put(Place.of(String.valueOf(index + 1)), pattern));
+      if (!patterns.isEmpty()) {
+        like.put(arguments.size(), new ValuePattern.With(patterns));
+      }
+      arguments.add(
+          call.arguments
+              .<LoggedValue>map(LoggedValue.Items::new)
+              .orElseGet(LoggedValue.Nothing::new));
+    }
+    return new LoggedCall(
+        all.stream().map(LoggedCall::action).collect(Collectors.joining(OR)),
+        Optional.of(arguments),
+        like);
+  }
+
+  /** Returns the calls that were given to {@link #oneOf}, or else only this call. */
+  public List<LoggedCall> alternatives() {
+    if (!action.contains(OR)) {
+      return List.of(this);
+    }
+    String[] names = action.split(OR, -1);
+    List<LoggedValue> all =
+        arguments.orElse(Collections.nCopies(names.length, new LoggedValue.Nothing()));
+    if (names.length != all.size()
+        || !all.stream()
+            .allMatch(
+                one -> one instanceof LoggedValue.Items || one instanceof LoggedValue.Nothing)) {
+      return List.of(this);
+    }
+    List<LoggedCall> calls = new ArrayList<>();
+    for (int number = 0; number < names.length; number++) {
+      Optional<List<LoggedValue>> own =
+          all.get(number) instanceof LoggedValue.Items items
+              ? Optional.of(items.values())
+              : Optional.empty();
+      SortedMap<Integer, ValuePattern> patterns = new TreeMap<>();
+      for (int index = 0; index < own.map(List::size).orElse(0); index++) {
+        ValuePattern pattern =
+            like.get(number) instanceof ValuePattern.With with
+                ? with.parts().get(Place.of(String.valueOf(index + 1)))
+                : null;
+        if (pattern != null) {
+          patterns.put(index, pattern);
+        }
+      }
+      calls.add(new LoggedCall(names[number], own, patterns));
+    }
+    return calls;
+  }
+
   @Override
   public String toString() {
+    List<LoggedCall> alternatives = alternatives();
+    if (alternatives.size() > 1) {
+      return alternatives.stream().map(LoggedCall::toString).collect(Collectors.joining(OR));
+    }
     List<LoggedValue> values = arguments.orElse(List.of());
     List<String> texts = new ArrayList<>();
     for (LoggedValue value : values) {

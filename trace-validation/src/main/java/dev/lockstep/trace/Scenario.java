@@ -98,8 +98,7 @@ public record Scenario(String name, TraceHeader header, List<TraceEvent> events)
   }
 
   private static TraceEvent complete(TraceEvent event, Path file) throws TraceException {
-    boolean oneStep =
-        event.steps().calls().size() == 1 && event.steps().stuttering() != Steps.Stuttering.MAYBE;
+    boolean oneStep = event.steps().calls().size() == 1 && !event.steps().isOptional();
     if (!oneStep
         || event.arguments().isEmpty()
         || event.arguments().get().contains(new LoggedValue.Nothing())) {

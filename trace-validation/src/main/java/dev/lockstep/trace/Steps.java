@@ -20,7 +20,12 @@ public record Steps(List<LoggedCall> calls, Stuttering stuttering) {
     /** The event is either a step of the spec or no step at all. */
     MAYBE,
     /** The event is not a step of the spec. Its observed values hold in the current state. */
-    ALWAYS
+    ALWAYS,
+    /**
+     * The event is a step in the states in which the spec allows its calls, and no step in the
+     * others.
+     */
+    IF_IMPOSSIBLE
   }
 
   /** One step of an unknown action. */
@@ -45,6 +50,11 @@ public record Steps(List<LoggedCall> calls, Stuttering stuttering) {
   /** Returns whether this is an attempt that was refused. */
   public boolean isRefused() {
     return stuttering == Stuttering.ALWAYS && !calls.isEmpty();
+  }
+
+  /** Returns whether the event may be a step, and may also be none. */
+  public boolean isOptional() {
+    return stuttering == Stuttering.MAYBE || stuttering == Stuttering.IF_IMPOSSIBLE;
   }
 
   /** Returns a single step of an action. */

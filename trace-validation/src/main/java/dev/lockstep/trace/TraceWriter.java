@@ -3,6 +3,7 @@ package dev.lockstep.trace;
 import com.fasterxml.jackson.core.JsonEncoding;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.lockstep.trace.internal.syntax.OptionalSteps;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.Flushable;
@@ -142,6 +143,8 @@ public final class TraceWriter implements Closeable, Flushable {
     }
     if (steps.stuttering() == Steps.Stuttering.MAYBE) {
       json.writeBooleanField("optional", true);
+    } else if (steps.isOptional()) {
+      json.writeStringField("optional", OptionalSteps.IF_IMPOSSIBLE);
     }
   }
 

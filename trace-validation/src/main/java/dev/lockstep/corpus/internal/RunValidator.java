@@ -21,6 +21,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
+import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
@@ -296,6 +297,17 @@ public final class RunValidator {
       throws TraceException, SpecException {
     Activity.update(activity -> activity.setProvisional(header));
     Activity.enter(Activity.LOADING);
+    for (String collected : ReaderStates.of(mapped.getFirst()).partialConstants) {
+      if (header.constants().get(collected) instanceof LoggedValue.Items set
+          && set.values().isEmpty()) {
+        throw LogErrors.at(
+            name,
+            header.line(),
+            "no event has a value for the constant "
+                + collected
+                + "; check the fields under \"all\" in the mapping");
+      }
+    }
     Spec spec = specs.spec(header, name);
     names[0] = specs.names(spec);
     List<String> observable = new ArrayList<>(spec.variables());

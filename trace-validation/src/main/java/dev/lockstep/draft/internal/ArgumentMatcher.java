@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.draft.internal.SpecShape.Action;
 import dev.lockstep.draft.internal.SpecShape.Parameter;
 import dev.lockstep.draft.internal.SpecShape.ValueType;
+import dev.lockstep.formats.internal.TaggedValues;
 import dev.lockstep.trace.LoggedValue;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +48,11 @@ final class ArgumentMatcher {
     this.log = log;
     this.event = event;
     String prefix = log.name.substring(0, log.name.length() - Sample.leaf(log.name).length());
+    String content = prefix + TaggedValues.VALUE + ".";
+    if (log.name.equals(prefix + TaggedValues.TAG)
+        && log.lines(event).paths().stream().anyMatch(path -> path.startsWith(content))) {
+      prefix = content;
+    }
     sources = new ArrayList<>(Source.of(log.lines(event), prefix, false));
     sources.removeIf(source -> source.path().equals(log.name));
     LogShape.Request request = log.requests.get(event);

@@ -69,6 +69,8 @@ public final class Drafter {
   private final RunSpecs specs;
   private final Path file;
   private final boolean onlyEvents;
+  private final StringBuilder text = new StringBuilder();
+  private Optional<Tagging> tagging = Optional.empty();
   private final StringBuilder firstLines = new StringBuilder();
   private final List<Integer> lineNumbers = new ArrayList<>();
 
@@ -89,7 +91,7 @@ public final class Drafter {
   }
 
   private Result draft() throws TraceException, SpecException, IOException {
-    Sample sample = readSample();
+    readText();
     SpecSource source = source();
     SpecShape shape;
     Map<String, TlaValue> initial = new TreeMap<>();
@@ -101,7 +103,10 @@ public final class Drafter {
         spec.variables().forEach(name -> initial.put(name, state.get(name)));
       }
     }
-    Optional<String> name = LogShape.nameField(sample, shape.actions());
+    tagging = findTagging(shape.actions());
+    Sample sample = sample(text, tagging, lineNumbers);
+    Optional<String> name =
+        tagging.map(Tagging::nameField).or(() -> LogShape.nameField(sample, shape.actions()));
     if (name.isEmpty()) {
       throw LogErrors.at(
           file.toString(),
@@ -126,15 +131,16 @@ public final class Drafter {
 
     VariableMatcher state = new VariableMatcher(initial, shape.valueNames());
     Predicate<String> types = isJson() ? quoted::contains : path -> true;
-    ObjectNode mapping = new Draft(log, rules, List.of(), types).build(members, state, remarks);
+    ObjectNode mapping =
+        tagged(new Draft(log, rules, List.of(), types).build(members, state, remarks));
     Trial trial = validate(mapping);
     if (trial.verdict().isEmpty() && specs.files().isPresent() && !constants.isEmpty()) {
       remarks.add("NOT MATCHED: " + String.join(", ", constants) + ", which --constants can give");
-      mapping = new Draft(log, rules, List.of(), types).build(members, state, remarks);
+      mapping = tagged(new Draft(log, rules, List.of(), types).build(members, state, remarks));
     }
     for (Shift shift : trial.stop().isPresent() ? shifts(rules, trial.line()) : List.<Shift>of()) {
       ObjectNode shifted =
-          new Draft(log, rules, List.of(shift), types).build(members, state, remarks);
+          tagged(new Draft(log, rules, List.of(shift), types).build(members, state, remarks));
       Trial other = validate(shifted);
       if (other.holds()) {
         mapping = shifted;
@@ -241,8 +247,7 @@ public final class Drafter {
   }
 
   /** Reads the log only once, because it may be a pipe. */
-  private Sample readSample() throws TraceException, IOException {
-    StringBuilder text = new StringBuilder();
+  private void readText() throws TraceException, IOException {
     try (LineReader lines = LineReader.open(file, MAX_LINE_BYTES)) {
       int records = 0;
       String previous = "";
@@ -259,11 +264,49 @@ public final class Drafter {
         }
       }
     }
+  }
+
+  private Sample sample(StringBuilder part, Optional<Tagging> guess, List<Integer> numbers)
+      throws TraceException, IOException {
     List<String> first = nonBlankLines().limit(2).toList();
     boolean mayBeTable = !first.isEmpty() && !first.getLast().startsWith("{");
-    try (LineReader lines = reader(text)) {
-      return Sample.read(lines, mayBeTable ? first.getFirst() : "", lineNumbers);
+    try (LineReader lines = reader(part)) {
+      return Sample.read(lines, mayBeTable ? first.getFirst() : "", numbers, guess);
     }
+  }
+
+  /** Returns the first lines as they are read with a guess, or none if they cannot be read so. */
+  private Sample trySample(Optional<Tagging> guess) throws IOException {
+    try {
+      return sample(firstLines, guess, new ArrayList<>());
+    } catch (TraceException e) {
+      return new Sample(List.of());
+    }
+  }
+
+  /** Returns where the names of the events are keys, if more lines then name an action. */
+  private Optional<Tagging> findTagging(List<SpecShape.Action> actions) throws IOException {
+    Sample plain = trySample(Optional.empty());
+    double highest =
+        LogShape.nameField(plain, actions)
+            .map(field -> LogShape.shareOfActions(plain, field, actions))
+            .orElse(0.0);
+    Optional<Tagging> best = Optional.empty();
+    for (Tagging guess : highest < 1 ? Tagging.candidates(plain, actions) : List.<Tagging>of()) {
+      Sample opened = trySample(Optional.of(guess));
+      double share = LogShape.shareOfActions(opened, guess.nameField(), actions);
+      // A key that every line has is a field, and not the name of a variant.
+      boolean varies = opened.texts(guess.nameField()).size() > 1 || highest == 0;
+      if (share > highest && varies) {
+        highest = share;
+        best = Optional.of(guess);
+      }
+    }
+    return best;
+  }
+
+  private ObjectNode tagged(ObjectNode mapping) {
+    return tagging.map(guess -> guess.addTo(mapping)).orElse(mapping);
   }
 
   /**

@@ -100,7 +100,16 @@ final class LogShape {
         .filter(found -> !found.names().isEmpty());
   }
 
-  private static boolean resemblesAction(String text, List<SpecShape.Action> actions) {
+  /** Returns the share of the lines in which a field holds something like an action's name. */
+  static double shareOfActions(Sample sample, String path, List<SpecShape.Action> actions) {
+    return sample.groupBy(path).entrySet().stream()
+            .filter(group -> resemblesAction(group.getKey(), actions))
+            .mapToInt(group -> group.getValue().lines().size())
+            .sum()
+        / (double) Math.max(1, sample.lines().size());
+  }
+
+  static boolean resemblesAction(String text, List<SpecShape.Action> actions) {
     Set<String> words = Words.of(text);
     return actions.stream()
         .anyMatch(action -> Words.similarity(Words.of(action.name()), words) > 0.5);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.formats.internal.DamageTracker;
+import dev.lockstep.formats.internal.FieldType;
 import dev.lockstep.formats.internal.FormatDescription;
 import dev.lockstep.formats.internal.Json;
 import dev.lockstep.formats.internal.LineWarnings;
@@ -45,8 +46,11 @@ record Sample(List<Map<String, JsonNode>> lines) {
   /**
    * Reads the first lines of a log in any format that is detected automatically. Adds the number of
    * each to {@code lineNumbers}.
+   *
+   * @param tagging where the events are variants, if they are
    */
-  static Sample read(LineReader log, String firstLine, List<Integer> lineNumbers)
+  static Sample read(
+      LineReader log, String firstLine, List<Integer> lineNumbers, Optional<Tagging> tagging)
       throws TraceException {
     List<List<String>> anchors = new ArrayList<>();
     Words.role("name").forEach(name -> anchors.add(List.of(name)));
@@ -58,7 +62,11 @@ record Sample(List<Map<String, JsonNode>> lines) {
         new RecordReader(
             log,
             FormatDescription.UNKNOWN,
-            new RecordShape(anchors, List.of(List.of("logger"), List.of("phrase")), Map.of()),
+            new RecordShape(
+                anchors,
+                List.of(List.of("logger"), List.of("phrase")),
+                tagging.map(found -> Map.of(found.path(), FieldType.TAGGED)).orElse(Map.of()),
+                tagging.map(Tagging::variants).orElse(Set.of())),
             List.of("phrase"),
             record -> true,
             new LineWarnings(),

@@ -26,6 +26,7 @@ record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
   private static final double MIN_SIMILARITY = 0.69;
   private static final double MIN_SIMILARITY_IN_STATE = 0.6;
   private static final int MAX_VALUES = 20;
+  private static final Set<String> COUNTS = Set.of("count", "length", "of");
 
   /**
    * Adds the matching fields to the layout's {@code state} and to {@code variables}, and returns
@@ -163,8 +164,13 @@ record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
     if (place.isEmpty()) {
       return 0;
     }
+    Set<String> words = Words.of(Sample.leaf(path));
+    if (place.get().contains("(")) {
+      // The projection already accounts for a word such as "count" in the name of the field.
+      words.removeIf(word -> COUNTS.contains(word) && !Words.of(variable).contains(word));
+    }
     double byName =
-        Words.similarity(Words.of(Sample.leaf(path)), Words.of(variable))
+        Words.similarity(words, Words.of(variable))
             - (LogShape.isState(path) && !place.get().contains("(")
                 ? MIN_SIMILARITY_IN_STATE
                 : MIN_SIMILARITY);

@@ -2,9 +2,11 @@ package dev.lockstep.formats.internal;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.internal.KeyText;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The type that a mapping declares for a field, regardless of how the log writes its values. */
 public enum FieldType {
@@ -12,7 +14,14 @@ public enum FieldType {
   STRING,
   BOOLEAN,
   /** A string that contains JSON, such as an array in a cell of a table. */
-  JSON;
+  JSON,
+  /** A string that contains a value in the syntax of TLA+. */
+  TLA,
+  /** A variant whose name is the key of an object; see {@link TaggedValues}. */
+  TAGGED;
+
+  /** The usual way to write the function with an empty domain. */
+  private static final Pattern EMPTY_FUNCTION = Pattern.compile("\\[(\\w+) \\\\in \\{} \\|-> \\1]");
 
   private static final Set<String> TRUE = Set.of("true", "t", "yes", "1");
   private static final Set<String> FALSE = Set.of("false", "f", "no", "0");
@@ -25,11 +34,16 @@ public enum FieldType {
     return this != STRING && value instanceof Json.Untyped untyped && untyped.text().isEmpty();
   }
 
+  /** Returns whether this type says how a whole value is written, and nothing about its parts. */
+  boolean isNotation() {
+    return this == JSON || this == TLA || this == TAGGED;
+  }
+
   /** Converts {@code value}, which is neither an array nor an object, to this type. */
   Json convert(Json value) {
     LogPosition position = value.position();
     if (value instanceof Json.Atom(LoggedValue.Truth truth, LogPosition ignored)) {
-      return this == JSON ? value : convert(new Json.Untyped(truth.toString(), position));
+      return isNotation() ? value : convert(new Json.Untyped(truth.toString(), position));
     }
     String text = value.asText().orElse(null);
     if (text == null) {
@@ -45,6 +59,10 @@ public enum FieldType {
                   .filter(word -> TRUE.contains(word) || FALSE.contains(word))
                   .map(word -> new Json.Atom(new LoggedValue.Truth(TRUE.contains(word)), position));
           case JSON -> json(text, position).or(() -> printed(text, position));
+          case TLA ->
+              KeyText.parse(EMPTY_FUNCTION.matcher(text).replaceAll("<<>>"))
+                  .flatMap(parsed -> json(LoggedValue.of(parsed).toString(), position));
+          case TAGGED -> Optional.of(TaggedValues.withoutFields(text, position));
         };
     return typed.isPresent()
         ? typed.get()

@@ -79,7 +79,7 @@ public sealed interface Json {
       here =
           switch (here) {
             case Fields fields -> fields.values().get(key);
-            case Items items -> element(items.values(), key).orElse(null);
+            case Items items -> ElementSelectors.select(items, key).orElse(null);
             case Unreadable unreadable -> unreadable;
             default -> null;
           };

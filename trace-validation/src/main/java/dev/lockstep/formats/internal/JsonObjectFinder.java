@@ -85,6 +85,13 @@ final class JsonObjectFinder {
       // Log4j writes the comma in front of the next element.
       return find(line.part(line.text().indexOf('{'), line.text().length(), Map.of()));
     }
+    Optional<String> variant =
+        reading.shape().isTagged() ? reading.shape().bareVariant(text) : Optional.empty();
+    if (variant.isPresent()) {
+      return new Found(
+          List.of(line.record(TaggedValues.withoutFields(variant.get(), line.position(0)), "")),
+          false);
+    }
     boolean isArray = text.startsWith("[") && ARRAY.matcher(text).lookingAt();
     if (!isArray && !text.startsWith("{")) {
       return reading.isMixed() ? findInText(line) : Found.NONE;

@@ -221,6 +221,7 @@ public final class RecordReader {
             ? otlp.get().records(batch)
             : spanBatches.isBatch(batch) ? spanBatches.unordered(batch) : List.of(batch);
     for (LogRecord record : parts) {
+      reading.shape().openVariant(record.fields());
       context.apply(record);
       reading.shape().apply(record.fields());
       batches.split(record, into);

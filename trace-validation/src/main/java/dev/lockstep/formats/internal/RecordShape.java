@@ -1,12 +1,16 @@
 package dev.lockstep.formats.internal;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,7 @@ public final class RecordShape {
     @Nullable FieldType type;
   }
 
+  private static final Pattern QUOTED_AT_END = Pattern.compile("\"([^\"\\\\]++)\"\\s*+$");
   private static final Node NOTHING = new Node();
 
   /**
@@ -41,6 +46,7 @@ public final class RecordShape {
   private final List<List<String>> anchors;
   private final Set<String> anchorNames = new LinkedHashSet<>();
   private final List<List<String>> paths;
+  private final Set<String> variants;
 
   /**
    * Creates the shape.
@@ -51,14 +57,75 @@ public final class RecordShape {
    */
   public RecordShape(
       List<List<String>> anchors, List<List<String>> paths, Map<List<String>, FieldType> types) {
+    this(anchors, paths, types, Set.of());
+  }
+
+  /**
+   * Creates a shape that may have variants. The type of the empty path is that of the whole record.
+   *
+   * @param variants the names by which a variant is told from the other keys of its object
+   */
+  public RecordShape(
+      List<List<String>> anchors,
+      List<List<String>> paths,
+      Map<List<String>, FieldType> types,
+      Set<String> variants) {
+    this.variants = Set.copyOf(variants);
     this.anchors = List.copyOf(anchors);
     this.paths = List.copyOf(paths);
     for (List<String> anchor : anchors) {
       anchorNames.add(String.join(".", anchor));
       anchorNames.add(anchor.getFirst());
     }
-    paths.forEach(path -> node(path).isAskedFor = true);
-    types.forEach((path, type) -> node(path).type = type);
+    paths.forEach(path -> node(ElementSelectors.asEach(path)).isAskedFor = true);
+    types.forEach((path, type) -> node(ElementSelectors.asEach(path)).type = type);
+    types.forEach((path, type) -> shareType(root, ElementSelectors.asEach(path), type));
+    if (isTagged()) {
+      anchorNames.addAll(variants);
+    }
+  }
+
+  /** Gives the type of each element also to the elements that some path names by their position. */
+  private static void shareType(Node node, List<String> path, FieldType type) {
+    if (path.isEmpty()) {
+      node.type = node.type == null ? type : node.type;
+      return;
+    }
+    List<String> rest = path.subList(1, path.size());
+    if (path.getFirst().equals(EACH)) {
+      node.inner.values().forEach(inner -> shareType(inner, rest, type));
+    } else {
+      shareType(node.inner.computeIfAbsent(path.getFirst(), ignored -> new Node()), rest, type);
+    }
+  }
+
+  /** Returns whether each record is a {@linkplain TaggedValues variant}. */
+  boolean isTagged() {
+    return root.type == FieldType.TAGGED;
+  }
+
+  /** Returns the name of the variant without fields that a line consists of, or ends with. */
+  Optional<String> bareVariant(String line) {
+    Matcher name = QUOTED_AT_END.matcher(line);
+    return isTagged()
+            && name.find()
+            && (line.substring(0, name.start()).isBlank()
+                || (line.indexOf('{') < 0 && variants.contains(name.group(1))))
+        ? Optional.of(name.group(1))
+        : Optional.empty();
+  }
+
+  /** Opens the variant that a record is, if records are variants. */
+  void openVariant(Json.Fields record) {
+    if (isTagged()) {
+      openVariant(record, root);
+    }
+  }
+
+  private void openVariant(Json.Fields object, Node node) {
+    boolean hasKnown = !Collections.disjoint(variants, object.values().keySet());
+    TaggedValues.open(
+        object, key -> hasKnown ? variants.contains(key) : !node.inner.containsKey(key));
   }
 
   private Node node(List<String> path) {
@@ -101,12 +168,13 @@ public final class RecordShape {
    * Returns whether {@code text}, which is malformed JSON, contains the field names of an anchor.
    */
   boolean mentionsAnchor(String text) {
-    return anchors.stream()
-        .anyMatch(
-            anchor ->
-                mentions(text, String.join(".", anchor))
-                    || (mentions(text, anchor.getFirst())
-                        && mentionsInside(text, anchor.getLast())));
+    return mentionsVariant(text)
+        || anchors.stream()
+            .anyMatch(
+                anchor ->
+                    mentions(text, String.join(".", anchor))
+                        || (mentions(text, anchor.getFirst())
+                            && mentionsInside(text, anchor.getLast())));
   }
 
   /**
@@ -114,7 +182,8 @@ public final class RecordShape {
    * that the mapping uses.
    */
   boolean mentionsField(String text) {
-    return root.inner.keySet().stream().anyMatch(name -> mentions(text, name));
+    return root.inner.keySet().stream().anyMatch(name -> mentions(text, name))
+        || mentionsVariant(text);
   }
 
   /**
@@ -125,6 +194,10 @@ public final class RecordShape {
     return mentions(text, name)
         || text.contains("\\\"" + name + "\\\"")
         || text.contains(name + "=");
+  }
+
+  private boolean mentionsVariant(String text) {
+    return isTagged() && variants.stream().anyMatch(name -> mentions(text, name));
   }
 
   static boolean mentions(String text, String name) {
@@ -153,7 +226,7 @@ public final class RecordShape {
     FieldType outer = null;
     for (String key : path) {
       FieldType type = node.type == null ? outer : node.type;
-      outer = type == FieldType.JSON ? null : type;
+      outer = forParts(type);
       node = inner(node, key);
     }
     return apply(value, node, outer);
@@ -167,23 +240,30 @@ public final class RecordShape {
     apply(record, root, null);
   }
 
-  private static Json apply(Json value, Node node, @Nullable FieldType outer) {
+  private Json apply(Json value, Node node, @Nullable FieldType outer) {
     FieldType type = node.type == null ? outer : node.type;
     if (node.inner.isEmpty() && type == null) {
       return value;
     }
     Json opened = value;
-    if (value.asText().isPresent() && type == FieldType.JSON) {
+    if (value.asText().isPresent() && type != null && type.isNotation()) {
       opened = type.convert(value);
     } else if (value.asText().isPresent() && !node.inner.isEmpty()) {
       opened = EmbeddedRecords.open(value, node.inner.keySet());
     }
-    FieldType inside = type == FieldType.JSON ? null : type;
+    if (type == FieldType.TAGGED && opened instanceof Json.Fields variant) {
+      openVariant(variant, node);
+    }
+    FieldType inside = forParts(type);
     switch (opened) {
       case Json.Fields fields -> applyToFields(fields, node, inside);
       case Json.Items items -> {
         for (int index = 0; index < items.values().size(); index++) {
-          Node inner = inner(node, Integer.toString(index));
+          Node inner = node.inner.get(Integer.toString(index - items.values().size()));
+          inner =
+              inner == null || node.inner.containsKey(Integer.toString(index))
+                  ? inner(node, Integer.toString(index))
+                  : inner;
           items.values().set(index, apply(items.values().get(index), inner, inside));
         }
       }
@@ -192,7 +272,11 @@ public final class RecordShape {
     return opened;
   }
 
-  private static void applyToFields(Json.Fields fields, Node node, @Nullable FieldType outer) {
+  private static @Nullable FieldType forParts(@Nullable FieldType type) {
+    return type == null || type.isNotation() ? null : type;
+  }
+
+  private void applyToFields(Json.Fields fields, Node node, @Nullable FieldType outer) {
     nest(fields, node);
     for (var all = fields.values().entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<String, Json> field = all.next();

@@ -27,7 +27,8 @@ public final class LoggedStepNames {
   public static String name(Steps logged, int room, StepNames names) {
     String text = logged.toString();
     boolean fits = text.length() <= room;
-    for (LoggedCall call : logged.calls()) {
+    for (LoggedCall call :
+        logged.calls().stream().flatMap(one -> one.alternatives().stream()).toList()) {
       List<LoggedValue> arguments = call.arguments().orElse(List.of());
       boolean isShortened = !fits && arguments.stream().anyMatch(LoggedStepNames::hasRecord);
       if (isShortened || (!arguments.isEmpty() && call.like().isEmpty())) {

@@ -376,6 +376,10 @@ public final class ValidationText {
 
   /** Returns the action and the arguments of an event as they were logged. */
   static String call(TraceEvent event) {
+    if (!event.steps().calls().isEmpty()
+        && event.steps().calls().getLast().alternatives().size() > 1) {
+      return event.steps().calls().getLast().toString();
+    }
     return event.action().orElse("")
         + event
             .arguments()

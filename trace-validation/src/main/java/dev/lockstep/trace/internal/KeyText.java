@@ -34,7 +34,7 @@ public final class KeyText {
     }
     try {
       LiteralParser parser = new LiteralParser(text, name -> name.matches("\\w+"));
-      return Optional.of(parser.value()).filter(value -> parser.skip(LiteralParser.END));
+      return Optional.of(parser.expression()).filter(value -> parser.skip(LiteralParser.END));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -1,6 +1,7 @@
 package dev.lockstep.mapping.internal.rules;
 
 import dev.lockstep.trace.Claim;
+import dev.lockstep.trace.Steps;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -67,9 +68,9 @@ public record ActionRule(
    * An event that consists of steps of the spec.
    *
    * @param calls the actions, in order
-   * @param optional whether the event may also be no step at all
+   * @param stuttering whether the event may also be no step at all
    */
-  public record Actions(List<Call> calls, boolean optional) implements Target {
+  public record Actions(List<Call> calls, Steps.Stuttering stuttering) implements Target {
     public Actions {
       calls = List.copyOf(calls);
     }
@@ -82,14 +83,24 @@ public record ActionRule(
    * @param listed for each logged argument, the parameter to which it belongs, or empty if it
    *     belongs to none
    * @param named the source of the value of each parameter, by the name of the parameter
+   * @param alternatives if not empty, the call is any one of these, and has no arguments of its own
    */
   public record Call(
       LocatedName action,
       Optional<List<Optional<LocatedName>>> listed,
-      Optional<SortedMap<String, Argument>> named) {
+      Optional<SortedMap<String, Argument>> named,
+      List<Call> alternatives) {
 
     static Call of(LocatedName action) {
-      return new Call(action, Optional.empty(), Optional.empty());
+      return new Call(action, Optional.empty(), Optional.empty(), List.of());
+    }
+
+    static Call oneOf(List<Call> alternatives) {
+      return new Call(
+          alternatives.getFirst().action(),
+          Optional.empty(),
+          Optional.empty(),
+          List.copyOf(alternatives));
     }
   }
 

@@ -3,7 +3,9 @@ package dev.lockstep.mapping.internal.rules;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.trace.Claim;
 import dev.lockstep.trace.JsonLine;
+import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceException;
+import dev.lockstep.trace.internal.syntax.OptionalSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ final class ActionsParser {
           "action",
           "args",
           "steps",
+          "oneOf",
           "observe",
           "optional",
           "state",
@@ -29,7 +32,7 @@ final class ActionsParser {
           "hidden",
           "inconclusive",
           "guess");
-  private static final List<String> STEP_FIELDS = List.of("action", "args");
+  private static final List<String> STEP_FIELDS = List.of("action", "args", "oneOf");
 
   private final JsonLine json;
   private final MappingCheck check;
@@ -74,9 +77,13 @@ final class ActionsParser {
     if (action.isEmpty()) {
       return new ActionRule.NotModelled();
     }
-    ActionRule.Call call = ActionRule.Call.of(action.get());
+    return new ActionRule.Actions(List.of(checked(action.get())), Steps.Stuttering.NEVER);
+  }
+
+  private ActionRule.Call checked(LocatedName action) {
+    ActionRule.Call call = ActionRule.Call.of(action);
     check(call);
-    return new ActionRule.Actions(List.of(call), false);
+    return call;
   }
 
   private void check(ActionRule.Call call) {
@@ -93,8 +100,20 @@ final class ActionsParser {
     private Optional<List<Optional<LocatedName>>> listed = Optional.empty();
     private Optional<SortedMap<String, ActionRule.Argument>> named = Optional.empty();
 
+    private final List<ActionRule.Call> alternatives = new ArrayList<>();
+
     void field(String field) throws TraceException {
-      if (field.equals("action")) {
+      if (field.equals("oneOf")) {
+        given = true;
+        json.array(
+            field,
+            index ->
+                alternatives.add(
+                    json.atString() ? checked(MappingParser.word(json, field)) : step()));
+        if (alternatives.isEmpty()) {
+          throw json.failAtLast("\"oneOf\" is empty; list the actions that the event may be", null);
+        }
+      } else if (field.equals("action")) {
         given = true;
         action = MappingParser.wordOrNull(json, field);
       } else if (json.atObject()) {
@@ -113,10 +132,18 @@ final class ActionsParser {
     }
 
     Optional<ActionRule.Call> get() throws TraceException {
+      if (!alternatives.isEmpty()) {
+        if (action.isPresent() || hasArguments()) {
+          throw json.failAtLast(
+              "with \"oneOf\", each alternative has its own \"action\" and \"args\"", null);
+        }
+        return Optional.of(ActionRule.Call.oneOf(alternatives));
+      }
       if (action.isEmpty() && hasArguments()) {
         throw json.failAtLast("\"action\" is missing: the action that \"args\" belong to", null);
       }
-      Optional<ActionRule.Call> call = action.map(word -> new ActionRule.Call(word, listed, named));
+      Optional<ActionRule.Call> call =
+          action.map(word -> new ActionRule.Call(word, listed, named, List.of()));
       call.ifPresent(ActionsParser.this::check);
       return call;
     }
@@ -135,6 +162,21 @@ final class ActionsParser {
     return new ActionRule.Argument(word, templates.read(parameter));
   }
 
+  private ActionRule.Call step() throws TraceException {
+    CallParser called = new CallParser();
+    json.object(
+        "steps",
+        field -> {
+          if (!STEP_FIELDS.contains(field)) {
+            throw MappingParser.unknownField(json, field, STEP_FIELDS);
+          }
+          called.field(field);
+        });
+    return called
+        .get()
+        .orElseThrow(() -> json.failAtLast("\"action\" is missing: the action of the spec", null));
+  }
+
   /** Parses a rule that is written as an object. */
   private final class RuleParser {
     private List<FieldCondition> when = List.of();
@@ -142,7 +184,7 @@ final class ActionsParser {
     private Optional<List<ActionRule.Call>> steps = Optional.empty();
     private Optional<String> inconclusive = Optional.empty();
     private boolean observe;
-    private boolean optional;
+    private Steps.Stuttering stuttering = Steps.Stuttering.NEVER;
     private ActionRule.ObservedState shows = ActionRule.ObservedState.AFTER;
     private final List<ActionRule.ClaimTemplate> claims = new ArrayList<>();
     private ActionRule.HiddenSteps tied = ActionRule.HiddenSteps.NONE;
@@ -155,7 +197,7 @@ final class ActionsParser {
     private void field(String field) throws TraceException {
       switch (field) {
         case "when" -> when = MappingParser.conditions(json, field);
-        case "action", "args" -> single.field(field);
+        case "action", "args", "oneOf" -> single.field(field);
         case "steps" -> {
           List<ActionRule.Call> calls = new ArrayList<>();
           json.array(field, index -> calls.add(step()));
@@ -164,7 +206,7 @@ final class ActionsParser {
         case "inconclusive" -> inconclusive = Optional.of(json.string(field));
         case "guess" -> guessLines.add(MappingParser.word(json, field).line());
         case "observe" -> observe = json.truth(field);
-        case "optional" -> optional = json.truth(field);
+        case "optional" -> stuttering = stuttering();
         case "state" -> shows = shows();
         case "hidden" -> tied = tied();
         default -> {
@@ -176,6 +218,16 @@ final class ActionsParser {
               .forEach(at -> claims.add(new ActionRule.ClaimTemplate(kind, at)));
         }
       }
+    }
+
+    private Steps.Stuttering stuttering() throws TraceException {
+      if (!json.atString()) {
+        return json.truth("optional") ? Steps.Stuttering.MAYBE : Steps.Stuttering.NEVER;
+      }
+      if (!json.string("optional").equals(OptionalSteps.IF_IMPOSSIBLE)) {
+        throw json.failAtLast(OptionalSteps.EXPECTED, null);
+      }
+      return Steps.Stuttering.IF_IMPOSSIBLE;
     }
 
     private ActionRule.ObservedState shows() throws TraceException {
@@ -211,22 +263,6 @@ final class ActionsParser {
       return new ActionRule.HiddenSteps(calls, (int) max[0]);
     }
 
-    private ActionRule.Call step() throws TraceException {
-      CallParser called = new CallParser();
-      json.object(
-          "steps",
-          field -> {
-            if (!STEP_FIELDS.contains(field)) {
-              throw MappingParser.unknownField(json, field, STEP_FIELDS);
-            }
-            called.field(field);
-          });
-      return called
-          .get()
-          .orElseThrow(
-              () -> json.failAtLast("\"action\" is missing: the action of the spec", null));
-    }
-
     private ActionRule.Target target() throws TraceException {
       Optional<ActionRule.Call> call = single.get();
       int ways = (single.given ? 1 : 0) + (steps.isPresent() ? 1 : 0) + (observe ? 1 : 0);
@@ -254,7 +290,8 @@ final class ActionsParser {
             null);
       }
       if ((observe || leftOut)
-          && (optional || (shows != ActionRule.ObservedState.AFTER && !saysMore))) {
+          && (stuttering != Steps.Stuttering.NEVER
+              || (shows != ActionRule.ObservedState.AFTER && !saysMore))) {
         throw json.failAtLast("\"optional\" and \"state\" are for events that are steps", null);
       }
       if (observe || steps.filter(List::isEmpty).isPresent()) {
@@ -265,7 +302,7 @@ final class ActionsParser {
       List<ActionRule.Call> calls = steps.orElse(call.map(List::of).orElse(List.of()));
       return calls.isEmpty()
           ? new ActionRule.NotModelled()
-          : new ActionRule.Actions(calls, optional);
+          : new ActionRule.Actions(calls, stuttering);
     }
   }
 }

@@ -1,8 +1,11 @@
 package dev.lockstep.mapping.internal.rules;
 
+import dev.lockstep.formats.internal.ElementSelectors;
 import dev.lockstep.formats.internal.RecordShape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -12,6 +15,9 @@ import java.util.stream.IntStream;
  * array are counted from 0.
  */
 public record FieldPath(List<String> keys) implements Comparable<FieldPath> {
+
+  /** Matches a key between dots, which is a filter in brackets or has no dot. */
+  private static final Pattern KEY = Pattern.compile("\\[[^\\]=]++=[^\\]]*+](?=\\.|$)|[^.]*+");
 
   public FieldPath {
     keys = List.copyOf(keys);
@@ -30,7 +36,11 @@ public record FieldPath(List<String> keys) implements Comparable<FieldPath> {
       }
       return new FieldPath(keys);
     }
-    List<String> keys = List.of(text.split("\\.", -1));
+    List<String> keys = new ArrayList<>();
+    Matcher key = KEY.matcher(text);
+    for (int at = 0; at <= text.length() && key.find(at); at = key.end() + 1) {
+      keys.add(key.group());
+    }
     if (keys.contains("")) {
       throw new IllegalArgumentException(
           "\"" + text + "\" is not the path of a field: a name between dots is empty");
@@ -46,9 +56,10 @@ public record FieldPath(List<String> keys) implements Comparable<FieldPath> {
 
   /** Returns whether the two paths are equal or one is a prefix of the other. */
   public boolean overlaps(FieldPath other) {
-    return IntStream.range(0, Math.min(keys.size(), other.keys.size()))
-        .allMatch(
-            at -> keys.get(at).equals(other.keys.get(at)) || keys.get(at).equals(RecordShape.EACH));
+    List<String> own = ElementSelectors.asEach(keys);
+    List<String> others = ElementSelectors.asEach(other.keys);
+    return IntStream.range(0, Math.min(own.size(), others.size()))
+        .allMatch(at -> own.get(at).equals(others.get(at)) || own.get(at).equals(RecordShape.EACH));
   }
 
   @Override
@@ -61,7 +72,7 @@ public record FieldPath(List<String> keys) implements Comparable<FieldPath> {
     // This runs for each field of each line, so it avoids a stream.
     boolean plain = true;
     for (String key : keys) {
-      plain &= !key.isEmpty() && key.indexOf('.') < 0;
+      plain &= !key.isEmpty() && (key.indexOf('.') < 0 || ElementSelectors.isFilter(key));
     }
     return plain && !keys.getFirst().startsWith("/")
         ? String.join(".", keys)

@@ -33,6 +33,8 @@ import java.util.TreeMap;
  * @param unnamed how to treat a line that has no event name, if the mapping specifies this
  * @param oneOfBatch whether the event name is taken from one element of an array, and the other
  *     elements are not events
+ * @param tagged whether each record is a variant whose name is its key
+ * @param vectorEntries how to read a vector clock that is an array
  * @param preset whether the layout is built in. A log may lack some of the fields that a built-in
  *     layout names
  */
@@ -47,6 +49,8 @@ public record Layout(
     List<Default> defaults,
     Optional<UnnamedRule> unnamed,
     boolean oneOfBatch,
+    boolean tagged,
+    Optional<VectorEntries> vectorEntries,
     boolean preset) {
 
   /** The possible keys of {@link #partPaths}. */
@@ -61,6 +65,15 @@ public record Layout(
    * @param constants the paths of the values of constants, keyed by the name of the constant
    */
   public record Runs(List<FieldCondition> where, SortedMap<String, FieldPath> constants) {}
+
+  /**
+   * The parts of each element of a vector clock that is an array.
+   *
+   * @param node the path of the node within an element, if {@code nodes} is empty
+   * @param count the path of the counter within an element
+   * @param nodes the node for each position, if the elements do not name theirs
+   */
+  public record VectorEntries(List<String> node, List<String> count, List<String> nodes) {}
 
   /** The declared type of a field, whose path is written as {@code word} in the mapping file. */
   record TypeDeclaration(FieldPath field, LocatedName word, FieldType type) {}
@@ -87,6 +100,8 @@ public record Layout(
         defaults,
         unnamed,
         oneOfBatch,
+        tagged,
+        vectorEntries,
         true);
   }
 
@@ -138,10 +153,14 @@ public record Layout(
     }
     Map<List<String>, FieldType> byPath = new LinkedHashMap<>();
     types.forEach(typed -> byPath.put(field(typed.field(), typed.word()).keys(), typed.type()));
+    if (tagged) {
+      byPath.put(List.of(), FieldType.TAGGED);
+    }
     return new RecordShape(
         anchors.stream().map(FieldPath::keys).toList(),
         paths(parts).stream().map(FieldPath::keys).toList(),
-        byPath);
+        byPath,
+        parts.actions.keySet());
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.lockstep.mapping.internal.rules;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.formats.internal.FieldType;
 import dev.lockstep.formats.internal.FormatDescription;
+import dev.lockstep.formats.internal.TaggedValues;
 import dev.lockstep.trace.JsonLine;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
@@ -27,6 +28,8 @@ final class LayoutParser {
   private final List<Layout.Default> defaults = new ArrayList<>();
   private Optional<Layout.UnnamedRule> unnamed = Optional.empty();
   private boolean oneOfBatch;
+  private boolean tagged;
+  private Optional<Layout.VectorEntries> vectorEntries = Optional.empty();
 
   private LayoutParser(JsonLine json) {
     this.json = json;
@@ -35,6 +38,9 @@ final class LayoutParser {
   static Layout read(JsonLine json) throws TraceException {
     LayoutParser file = new LayoutParser(json);
     json.object("layout", file::field);
+    if (file.tagged) {
+      file.partPaths.putIfAbsent("name", new FieldPath(List.of(TaggedValues.TAG)));
+    }
     if (file.partPaths.isEmpty() && file.state.isEmpty()) {
       throw json.failAtLast(
           "the layout says nothing about events; it needs at least \"name\" or \"state\"", null);
@@ -56,6 +62,8 @@ final class LayoutParser {
         file.defaults,
         file.unnamed,
         file.oneOfBatch,
+        file.tagged,
+        file.vectorEntries,
         false);
   }
 
@@ -69,6 +77,14 @@ final class LayoutParser {
       case "unnamed" ->
           unnamed = Optional.of(MappingParser.choice(json, field, Layout.UnnamedRule.values()));
       case "oneOfBatch" -> oneOfBatch = json.truth(field);
+      case "tagged" -> tagged = json.truth(field);
+      case "vector" -> {
+        if (json.atObject()) {
+          vectorEntries = Optional.of(vectorEntries());
+        } else {
+          partPaths.put(field, MappingParser.path(json, field));
+        }
+      }
       case "args" -> {
         if (json.atObject()) {
           arguments = paths(field);
@@ -87,7 +103,15 @@ final class LayoutParser {
         if (!Layout.PARTS.contains(field)) {
           List<String> known = new ArrayList<>(Layout.PARTS);
           known.addAll(
-              List.of("where", "runs", "format", "types", "defaults", "unnamed", "oneOfBatch"));
+              List.of(
+                  "where",
+                  "runs",
+                  "format",
+                  "types",
+                  "defaults",
+                  "unnamed",
+                  "oneOfBatch",
+                  "tagged"));
           throw MappingParser.unknownField(json, field, known);
         }
         partPaths.put(field, MappingParser.path(json, field));
@@ -109,6 +133,34 @@ final class LayoutParser {
           null);
     }
     return name;
+  }
+
+  private Layout.VectorEntries vectorEntries() throws TraceException {
+    List<String> node = new ArrayList<>();
+    List<String> count = new ArrayList<>();
+    List<String> nodes = new ArrayList<>();
+    json.object(
+        "vector",
+        field -> {
+          switch (field) {
+            case "of" -> partPaths.put("vector", MappingParser.path(json, field));
+            case "node" -> node.addAll(MappingParser.path(json, field).keys());
+            case "count" -> count.addAll(MappingParser.path(json, field).keys());
+            case "nodes" -> json.array(field, index -> nodes.add(json.string(field)));
+            default ->
+                throw MappingParser.unknownField(
+                    json, field, List.of("of", "node", "count", "nodes"));
+          }
+        });
+    if (!partPaths.containsKey("vector")
+        || node.isEmpty() == nodes.isEmpty()
+        || (!node.isEmpty() && count.isEmpty())) {
+      throw json.failAtLast(
+          "a vector clock in an array needs \"of\" (its field), and either \"node\" and \"count\""
+              + " (their paths in an element) or \"nodes\" (the node for each position)",
+          null);
+    }
+    return new Layout.VectorEntries(node, count, nodes);
   }
 
   private Layout.TypeDeclaration typed(String name) throws TraceException {

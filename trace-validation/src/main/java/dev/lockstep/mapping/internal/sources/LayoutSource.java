@@ -278,6 +278,7 @@ public final class LayoutSource implements TranslatedSource, GuessingSource, Rep
       read.add(entry);
     }
     read.reversed().forEach(pendingEvents::addFirst);
+    reader.partialConstants = constants.collectedNames();
     return constants.header(name());
   }
 

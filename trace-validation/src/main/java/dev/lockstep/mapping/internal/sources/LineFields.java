@@ -11,6 +11,7 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -221,11 +222,7 @@ final class LineFields implements LoggedFields {
     if (value.isEmpty()) {
       return vector;
     }
-    if (!(value.get() instanceof Json.Fields counters)) {
-      throw values.mustBe(
-          value.get(), "the vector clock must be an object with a number for each node");
-    }
-    for (Map.Entry<String, Json> counter : counters.values().entrySet()) {
+    for (Map.Entry<String, Json> counter : counters(value.get()).entrySet()) {
       long count = values.counter(counter.getValue(), counter.getKey());
       if (count < 0) {
         throw values.mustBe(
@@ -234,6 +231,42 @@ final class LineFields implements LoggedFields {
       vector.put(values.requireUnicode(counter.getKey(), counter.getValue()), count);
     }
     return vector;
+  }
+
+  private Map<String, Json> counters(Json clock) throws TraceException {
+    Layout.VectorEntries entries = layout.vectorEntries().orElse(null);
+    if (entries == null && clock instanceof Json.Fields object) {
+      return object.values();
+    }
+    if (entries == null || !(clock instanceof Json.Items array)) {
+      throw values.mustBe(
+          clock,
+          entries == null
+              ? "the vector clock must be an object with a number for each node"
+                  + (clock instanceof Json.Items
+                      ? ", unless the layout describes the array, as in \"vector\": {\"of\": FIELD,"
+                          + " \"node\": \"0\", \"count\": \"1\"}"
+                      : "")
+              : "the vector clock must be an array, as the layout says");
+    }
+    Map<String, Json> counters = new LinkedHashMap<>();
+    for (Json element : array.values()) {
+      Optional<Json> node =
+          entries.nodes().isEmpty()
+              ? element.at(entries.node())
+              : entries.nodes().stream()
+                  .skip(counters.size())
+                  .findFirst()
+                  .map(name -> Json.string(name, element.position()));
+      Optional<Json> count = element.at(entries.count());
+      if (node.isEmpty()
+          || count.isEmpty()
+          || counters.put(values.text(node.get(), "node"), count.get()) != null) {
+        throw values.mustBe(
+            element, "each element of the vector clock must have a counter and a node of its own");
+      }
+    }
+    return counters;
   }
 
   /**

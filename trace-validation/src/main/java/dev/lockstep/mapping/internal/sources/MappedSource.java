@@ -156,6 +156,7 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
       constants.read(event.action().orElse(""), fields(event));
       ahead.add(event);
     }
+    ReaderStates.of(this).partialConstants = constants.collectedNames();
     return constants.header(name());
   }
 
@@ -251,9 +252,8 @@ public final class MappedSource implements TranslatedSource, GuessingSource, Rep
       modelled = true;
       withState &= meaning.get().comparesState();
       calls.addAll(meaning.get().steps().calls());
-      if (stuttering == Steps.Stuttering.NEVER
-          && meaning.get().steps().stuttering() == Steps.Stuttering.MAYBE) {
-        stuttering = Steps.Stuttering.MAYBE;
+      if (stuttering == Steps.Stuttering.NEVER && meaning.get().steps().isOptional()) {
+        stuttering = meaning.get().steps().stuttering();
       }
     }
     if (!modelled) {

@@ -1,5 +1,6 @@
 package dev.lockstep.mapping.internal.sources;
 
+import dev.lockstep.formats.internal.ElementSelectors;
 import dev.lockstep.formats.internal.Json;
 import dev.lockstep.mapping.internal.rules.FieldPath;
 import dev.lockstep.mapping.internal.translation.EventTranslator;
@@ -40,6 +41,10 @@ final class UsedFields {
   private void add(FieldPath path) {
     UsedFields node = this;
     for (String key : path.keys()) {
+      // Any element of the array may be the selected one.
+      if (ElementSelectors.isSelector(key)) {
+        break;
+      }
       node = node.inner.computeIfAbsent(key, ignored -> new UsedFields());
     }
     node.used = true;

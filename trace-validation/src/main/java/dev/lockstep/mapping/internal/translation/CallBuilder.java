@@ -38,6 +38,9 @@ final class CallBuilder {
   }
 
   private LoggedCall of(ActionRule.Call call) throws TraceException {
+    if (!call.alternatives().isEmpty()) {
+      return LoggedCall.oneOf(of(call.alternatives()));
+    }
     String action = call.action().text();
     if (call.named().isPresent()) {
       return named(action, call.named().get().values());

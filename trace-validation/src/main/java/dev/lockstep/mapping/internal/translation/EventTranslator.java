@@ -203,7 +203,8 @@ public final class EventTranslator {
    * left out.
    */
   boolean givesConstant(String name) {
-    return parts.constants.values().stream().anyMatch(rule -> rule.event().equals(name));
+    return parts.constants.values().stream()
+        .anyMatch(rule -> !rule.collects() && rule.event().equals(Optional.of(name)));
   }
 
   /** Returns whether a run ends as inconclusive at an event that the mapping does not describe. */
@@ -476,10 +477,7 @@ public final class EventTranslator {
       throws TraceException {
     Steps steps = Steps.NONE;
     if (rule.target() instanceof ActionRule.Actions actions) {
-      steps =
-          new Steps(
-              calls.of(actions.calls()),
-              actions.optional() ? Steps.Stuttering.MAYBE : Steps.Stuttering.NEVER);
+      steps = new Steps(calls.of(actions.calls()), actions.stuttering());
     }
     List<Claim> claims = new ArrayList<>();
     for (ActionRule.ClaimTemplate claimed : rule.claims()) {

@@ -3,16 +3,21 @@ package dev.lockstep.mapping.internal.translation;
 import dev.lockstep.formats.internal.Headers;
 import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.mapping.internal.rules.ConstantRule;
+import dev.lockstep.mapping.internal.rules.ValueTemplate;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads the values of constants from the first events of a run, if the run's header does not give
- * them.
+ * Reads the values of constants from the events of a run, if the run's header does not give them.
  */
 public final class LoggedConstants {
 
@@ -24,6 +29,8 @@ public final class LoggedConstants {
 
   private final SortedMap<String, ConstantRule> missing;
   private final SortedMap<String, LoggedValue> values;
+  private final SortedMap<String, ConstantRule> collecting;
+  private final Map<String, Set<LoggedValue>> collected = new HashMap<>();
   private final TraceHeader header;
   private final EventTranslator translator;
   private int events;
@@ -36,18 +43,49 @@ public final class LoggedConstants {
     this.header = header;
     this.translator = translator;
     missing.keySet().removeAll(values.keySet());
+    this.collecting = new TreeMap<>(missing);
+    collecting.values().removeIf(rule -> !rule.collects());
+    missing.keySet().removeAll(collecting.keySet());
+  }
+
+  /** Returns the constants that are sets of the values in this log. Other logs may add to them. */
+  public Set<String> collectedNames() {
+    return collecting.keySet();
   }
 
   /** Returns whether the next event may still provide a constant. */
   public boolean needsMoreEvents() {
+    return !collecting.isEmpty() || isSearching();
+  }
+
+  private boolean isSearching() {
     return !missing.isEmpty() && !hadStep && events < MAX_EVENTS;
   }
 
   public void read(String name, LoggedFields fields) throws TraceException {
+    for (Map.Entry<String, ConstantRule> rule : collecting.entrySet()) {
+      if (rule.getValue().event().map(name::equals).orElse(true)) {
+        for (ValueTemplate element : rule.getValue().values()) {
+          // Not every event, and not even every log, needs to have the field.
+          if (element instanceof ValueTemplate.FromReference from
+              && fields.written(from.reference()).isEmpty()) {
+            continue;
+          }
+          new TemplateEvaluator(translator, fields, "the constant " + rule.getKey())
+              .value(element)
+              .filter(value -> !(value instanceof LoggedValue.Nothing))
+              .ifPresent(
+                  collected.computeIfAbsent(rule.getKey(), added -> new LinkedHashSet<>())::add);
+        }
+      }
+    }
+    if (!isSearching()) {
+      return;
+    }
     for (Map.Entry<String, ConstantRule> rule : missing.entrySet()) {
-      if (rule.getValue().event().equals(name)) {
+      if (rule.getValue().event().equals(Optional.of(name))) {
         new TemplateEvaluator(translator, fields, "the constant " + rule.getKey())
-            .value(rule.getValue().value())
+            .value(rule.getValue().values().getFirst())
             .ifPresent(value -> values.put(rule.getKey(), value));
       }
     }
@@ -70,10 +108,13 @@ public final class LoggedConstants {
                   + " first: {\"lockstep-trace\":1,\"spec\":MODULE,\"constants\":{\"%1$s\":VALUE}}")
               .formatted(
                   missing.firstKey(),
-                  missing.firstEntry().getValue().event(),
+                  missing.firstEntry().getValue().event().orElseThrow(),
                   events < MAX_EVENTS
                       ? "before the first step"
                       : "in the first " + MAX_EVENTS + " events"));
+    }
+    for (String name : collecting.keySet()) {
+      values.put(name, new LoggedValue.Items(List.copyOf(collected.getOrDefault(name, Set.of()))));
     }
     return Headers.withConstants(header, values);
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.trace.internal.reader;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,4 +25,7 @@ public final class ReaderState {
    * A description of the notation of the last span's times. Different notations are not comparable.
    */
   public String timeNotation = "";
+
+  /** The constants of the current run that are sets, to which other logs of the run may add. */
+  public Set<String> partialConstants = Set.of();
 }

@@ -53,6 +53,9 @@ final class FalseGuardFinder {
    */
   ReasonAtNode explain(LoggedCall call, List<Node> nodes, List<Node> afterHidden, String note)
       throws SpecException {
+    if (call.alternatives().size() > 1) {
+      return explainEach(call, nodes, afterHidden, note);
+    }
     List<Candidate> candidates = candidates(nodes, call);
     List<Candidate> hidden = candidates(afterHidden, call);
     int maxTrueGuards = maxTrueGuards(candidates);
@@ -209,5 +212,24 @@ final class FalseGuardFinder {
    */
   private static int shortfall(Conjunct conjunct) {
     return conjunct.notes().stream().mapToInt(String::length).sum();
+  }
+
+  /** Lists the first false guard of each alternative of a call. */
+  private ReasonAtNode explainEach(
+      LoggedCall call, List<Node> nodes, List<Node> afterHidden, String note) throws SpecException {
+    List<ReasonAtNode> reasons = new ArrayList<>();
+    List<Reason.FalseConjunct> guards = new ArrayList<>();
+    for (LoggedCall alternative : call.alternatives()) {
+      ReasonAtNode found = explain(alternative, nodes, afterHidden, note);
+      reasons.add(found);
+      if (found.reason() instanceof Reason.NotEnabled disabled) {
+        disabled.conjuncts().stream().limit(1).forEach(guards::add);
+      }
+    }
+    return guards.isEmpty()
+        ? reasons.getFirst()
+        : new ReasonAtNode(
+            new Reason.NotEnabled(call.toString(), guards, note),
+            reasons.stream().flatMap(found -> found.node().stream()).findFirst());
   }
 }

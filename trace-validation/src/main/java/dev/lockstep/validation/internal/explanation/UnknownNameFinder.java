@@ -34,6 +34,9 @@ final class UnknownNameFinder {
    * wrong number of arguments.
    */
   Optional<Reason> check(LoggedCall call) {
+    if (call.alternatives().size() > 1) {
+      return call.alternatives().stream().flatMap(one -> check(one).stream()).findFirst();
+    }
     String name = call.action();
     List<String> parameters = actions.get(name);
     if (parameters == null) {

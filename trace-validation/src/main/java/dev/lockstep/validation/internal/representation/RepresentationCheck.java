@@ -247,7 +247,8 @@ public final class RepresentationCheck {
       }
       targets.addAll(reached);
     }
-    if (event.steps().stuttering() == Steps.Stuttering.MAYBE) {
+    if (event.steps().stuttering() == Steps.Stuttering.MAYBE
+        || (event.steps().isOptional() && targets.isEmpty())) {
       targets.addAll(starts);
     }
     return targets;
@@ -255,6 +256,10 @@ public final class RepresentationCheck {
 
   private Set<Reached> take(LoggedCall call, Collection<Reached> sources) {
     Set<Reached> targets = new LinkedHashSet<>();
+    if (call.alternatives().size() > 1) {
+      call.alternatives().forEach(one -> targets.addAll(take(one, sources)));
+      return targets;
+    }
     for (Reached source : sources) {
       take(call, call, source, targets);
       // An exact match shows that the arguments are written as in the spec, even if it is disabled.

@@ -6,7 +6,6 @@ import dev.lockstep.search.Schedule;
 import dev.lockstep.search.internal.ViolationListener;
 import dev.lockstep.search.internal.calls.CallOrder;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.internal.representation.RecentRanges;
@@ -65,9 +64,7 @@ public final class GapTracker implements Schedule, ViolationListener {
     if (isTaken) {
       rejections.check.examineTaken(event, state);
     }
-    if (!sources.isEmpty()
-        || calls.count() > 0
-        || event.steps().stuttering() == Steps.Stuttering.MAYBE) {
+    if (!sources.isEmpty() || calls.count() > 0 || event.steps().isOptional()) {
       rejections.add(event, state, isTaken);
     }
   }

@@ -96,8 +96,9 @@ public final class WatchCommand implements Callable<Integer> {
     Mapping names = input.loadMapping();
     if (names.readsWholeRuns()) {
       throw InputException.of(
-          "watch cannot use a mapping whose \"start\" has \"byNode\": a node may join at any time,"
-              + " so the first state is known only at the end of the log. Use validate");
+          "watch cannot use a mapping whose \"start\" has \"byNode\", or with \"all\" in a"
+              + " constant: a node may join at any time, so the first state is known only at the"
+              + " end of the log. Use validate");
     }
     if (merge
         && (logs.contains(LogWatch.STANDARD_INPUT)

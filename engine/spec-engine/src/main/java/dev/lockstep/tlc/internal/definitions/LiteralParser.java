@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A recursive-descent parser of a line with TLA+ literals. This class is not thread-safe. */
 public final class LiteralParser {
   private static final Pattern TOKEN =
       Pattern.compile(
-          "\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|-?[\\w!]+|<<|>>|\\|->|:>|@@|\\S");
+          "\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|-?[\\w!]+|<<|>>|\\|->|:>|@@|\\.\\.|\\S");
+
+  private static final int MAX_INTERVAL = 100_000;
 
   public static final String END = "the end";
 
@@ -39,9 +42,39 @@ public final class LiteralParser {
       case "{" -> TlaValue.set(list(this::value, ",", "}"));
       case "<<" -> TlaValue.sequence(list(this::value, ",", ">>"));
       case "[" -> function(list(() -> pair(TlaValue.of(next()), "|->"), ",", "]"));
-      case "(" -> function(list(() -> pair(value(), ":>"), "@@", ")"));
+      case "(" -> parenthesised();
       default -> atom(token);
     };
+  }
+
+  /** Reads a value or a function that is written with {@code :>}, up to a closing parenthesis. */
+  private TlaValue parenthesised() {
+    if (skip(")")) {
+      return function(List.of());
+    }
+    TlaValue inner = expression();
+    expect(")");
+    return inner;
+  }
+
+  /** Reads a value, an interval, or a function that is written with {@code :>} and {@code @@}. */
+  public TlaValue expression() {
+    TlaValue first = value();
+    if (first instanceof TlaValue.Int from && skip("..")) {
+      int to = number();
+      if ((long) to - from.value() > MAX_INTERVAL) {
+        throw expected("an interval of at most " + MAX_INTERVAL + " numbers");
+      }
+      return TlaValue.set(IntStream.rangeClosed(from.value(), to).mapToObj(TlaValue::of).toList());
+    }
+    if (!skip(":>")) {
+      return first;
+    }
+    List<Map.Entry<TlaValue, TlaValue>> pairs = new ArrayList<>(List.of(Map.entry(first, value())));
+    while (skip("@@")) {
+      pairs.add(pair(value(), ":>"));
+    }
+    return function(pairs);
   }
 
   private TlaValue atom(String token) {
