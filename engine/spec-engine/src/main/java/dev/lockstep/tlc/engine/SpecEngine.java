@@ -470,17 +470,6 @@ public sealed class SpecEngine implements Spec {
         }
 
         @Override
-        public List<ActionCall> actionsOf(SpecState from, SpecStep step) throws SpecException {
-          if (!finder.subdivides(step.action().name())) {
-            return List.of(step.action());
-          }
-          TLCState before = loaded.toInterpreted(from).state();
-          TLCState after = loaded.toInterpreted(step.target()).state();
-          return loaded.walk(
-              () -> "the action of a step", () -> finder.actionsOf(before, step.action(), after));
-        }
-
-        @Override
         public SortedMap<String, List<String>> actions() {
           return finder.actions();
         }

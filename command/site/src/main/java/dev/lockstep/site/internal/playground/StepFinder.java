@@ -147,9 +147,9 @@ final class StepFinder {
       this.inFlight = roles.messages(state.values());
       this.messages = new HashSet<>(inFlight.keySet());
       for (SpecStep step : steps) {
-        for (ActionCall action : model.actionsOf(state, step)) {
-          targets.computeIfAbsent(call(action), added -> new LinkedHashSet<>()).add(step.target());
-        }
+        targets
+            .computeIfAbsent(call(step.action()), added -> new LinkedHashSet<>())
+            .add(step.target());
       }
       for (Map.Entry<Call, Set<SpecState>> entry : targets.entrySet()) {
         for (SpecState target : entry.getValue()) {

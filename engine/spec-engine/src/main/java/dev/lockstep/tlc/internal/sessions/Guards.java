@@ -5,7 +5,6 @@ import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
-import dev.lockstep.tlc.SpecStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -52,13 +51,6 @@ public interface Guards {
    */
   List<Attempt> attempts(SpecState state, ActionFilter filter, Predicate<ActionCall> isKnown)
       throws SpecException;
-
-  /**
-   * Returns the instances that take a step. That is usually the step's own action. But if the step
-   * is only named after a disjunction such as {@code (Add(r) /\ Record(r)) \/ …}, the result has
-   * the actions of the extended spec, such as {@code Add(r)}.
-   */
-  List<ActionCall> actionsOf(SpecState from, SpecStep step) throws SpecException;
 
   /** Returns the parameter names of the actions that the other methods can name. */
   SortedMap<String, List<String>> actions();

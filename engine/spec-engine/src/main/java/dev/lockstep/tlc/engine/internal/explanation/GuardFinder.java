@@ -13,11 +13,9 @@ import dev.lockstep.tlc.internal.sessions.Guards.Guard;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -93,8 +91,7 @@ public final class GuardFinder {
 
   /** Returns a finder for the actions as the configuration has them, with all their bounds. */
   public static GuardFinder ofModel(FastTool tool, NextRelation next) {
-    return new GuardFinder(
-        tool, next.forInspection(null, Context.Empty), List.of(), /* ignoresBounds= */ false);
+    return new GuardFinder(tool, next, List.of(), /* ignoresBounds= */ false);
   }
 
   /**
@@ -152,35 +149,6 @@ public final class GuardFinder {
   /** Returns the parameter names of the actions, by the name of the action. */
   public SortedMap<String, List<String>> actions() {
     return next.parameters();
-  }
-
-  /** Returns whether {@link #actionsOf} may find more specific actions for steps of this name. */
-  public boolean subdivides(String name) {
-    return next.subdivides(name);
-  }
-
-  /** Returns the innermost instances within {@code group} that lead from one state to another. */
-  public List<ActionCall> actionsOf(TLCState from, ActionCall group, TLCState to)
-      throws SpecException {
-    Set<ActionCall> found = new LinkedHashSet<>();
-    next.walk(
-        from,
-        ActionFilter.ALL,
-        (leaf, context, path) -> {
-          if (path.calls().contains(group) && leadsTo(leaf, context, from, to)) {
-            found.add(path.action());
-          }
-        });
-    return found.isEmpty() ? List.of(group) : List.copyOf(found);
-  }
-
-  private boolean leadsTo(NextRelation.Leaf leaf, Context context, TLCState from, TLCState to) {
-    try {
-      return ((BoolValue) tool.eval(leaf.action().pred, context, from, to, EvalControl.Clear)).val;
-    } catch (RuntimeException e) {
-      // An action need not be defined for a next state that another action has produced.
-      return false;
-    }
   }
 
   /**

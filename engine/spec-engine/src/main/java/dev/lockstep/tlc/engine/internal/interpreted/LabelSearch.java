@@ -129,12 +129,19 @@ final class LabelSearch {
   }
 
   /**
-   * Prefers the action that a wrapper was given, then the conjunct that determines the most
-   * variables, and then the operator that is applied in the fewest places, since an operator that
-   * updates a history variable accompanies many actions.
+   * Prefers the action of a spec that is extended, then the action that a wrapper was given, then
+   * the conjunct that determines the most variables, and then the operator that is applied in the
+   * fewest places, since an operator that updates a history variable accompanies many actions.
    */
   private OptionalInt best(List<SemanticNode> conjuncts, RelationScope scope) {
     List<List<OpDefNode>> labels = conjuncts.stream().map(one -> labels(one, scope)).toList();
+    OptionalInt extended =
+        scope.definition == null || !scope.arguments.isEmpty()
+            ? OptionalInt.empty()
+            : Conjunctions.indexOfExtendedAction(conjuncts, scope.definition);
+    if (extended.isPresent() && !labels.get(extended.getAsInt()).isEmpty()) {
+      return extended;
+    }
     Comparator<Integer> preference =
         Comparator.<Integer, Boolean>comparing(i -> !mentionsArgument(conjuncts.get(i), scope))
             .thenComparingInt(i -> -variables(List.of(conjuncts.get(i)), true).size())

@@ -6,7 +6,6 @@ import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
-import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import dev.lockstep.tlc.engine.internal.syntax.InstancePrefix;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.explanation.SamplingFilter;
@@ -153,9 +152,6 @@ public final class NextRelation {
   private final Context rootContext;
   private final String rootName;
 
-  /** The names below which this tree has actions that the tree of the model does not name. */
-  private final Set<String> subdivided;
-
   /** The positions of the arguments for each operator that a filter has selected, by its number. */
   private final Map<Integer, Optional<ArgumentPositions>> argumentPositions =
       new ConcurrentHashMap<>();
@@ -166,7 +162,7 @@ public final class NextRelation {
         values,
         diagnostics,
         tool.getNextStateSpec(),
-        new RelationBuilder(tool, Context.Empty, /* isForInspection= */ false));
+        new RelationBuilder(tool, Context.Empty));
   }
 
   private NextRelation(
@@ -185,7 +181,6 @@ public final class NextRelation {
     names = builder.names;
     parameters = builder.parameters;
     labels = builder.labels;
-    subdivided = builder.subdivided;
     names.forEach(name -> numbers.put(name, numbers.size()));
   }
 
@@ -202,7 +197,6 @@ public final class NextRelation {
     this.rootContext = original.rootContext;
     this.parameters = original.parameters;
     this.labels = original.labels;
-    this.subdivided = original.subdivided;
     this.root = root;
     this.names = List.copyOf(names);
     names.forEach(name -> numbers.put(name, numbers.size()));
@@ -210,8 +204,7 @@ public final class NextRelation {
 
   /**
    * Returns a tree that serves to inspect steps, and not to compute successors. It expands some
-   * definitions as written, although the configuration replaces them. It also names the {@linkplain
-   * Conjunctions#indexOfExtendedAction actions of an extended spec}.
+   * definitions as written, although the configuration replaces them.
    *
    * @param relation the next-state relation, or null for that of the configuration
    * @param definitions binds each of these definitions to itself
@@ -221,13 +214,8 @@ public final class NextRelation {
         relation == null
             ? tool.getNextStateSpec()
             : new Action(relation.getBody(), Context.Empty, relation);
-    RelationBuilder builder = new RelationBuilder(tool, definitions, /* isForInspection= */ true);
+    RelationBuilder builder = new RelationBuilder(tool, definitions);
     return new NextRelation(tool, values, diagnostics, next, builder);
-  }
-
-  /** Returns whether this tree has more specific names for steps that the model calls so. */
-  public boolean subdivides(String name) {
-    return subdivided.contains(name);
   }
 
   /** Returns the parameter names of every operator on a path to a leaf, by operator name. */

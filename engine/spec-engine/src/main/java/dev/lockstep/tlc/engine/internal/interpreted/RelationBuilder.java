@@ -17,7 +17,6 @@ import dev.lockstep.tlc.engine.internal.syntax.SpecDefinitions;
 import dev.lockstep.tlc.engine.internal.syntax.SubstitutionCapture;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -59,7 +58,6 @@ final class RelationBuilder {
   final List<String> names = new ArrayList<>();
   final SortedMap<String, List<String>> parameters = new TreeMap<>();
   final Set<String> labels = new TreeSet<>();
-  final Set<String> subdivided = new HashSet<>();
 
   private final FastTool tool;
   private final Connectives connectives;
@@ -68,19 +66,15 @@ final class RelationBuilder {
   /** Binds the definitions that are expanded as written, although the model replaces them. */
   private final Context originals;
 
-  /** Whether the tree only serves to inspect steps, and so may have more names than they have. */
-  private final boolean isForInspection;
-
   /** The numbers of nodes within the released rules and beyond them, which have separate limits. */
   private int releasedNodes;
 
   private int furtherNodes;
   private boolean isRootReleasedLabel;
 
-  RelationBuilder(FastTool tool, Context originals, boolean isForInspection) {
+  RelationBuilder(FastTool tool, Context originals) {
     this.tool = tool;
     this.originals = originals;
-    this.isForInspection = isForInspection;
     this.connectives = new Connectives(tool);
     this.search = new LabelSearch(tool, originals, connectives);
   }
@@ -167,7 +161,11 @@ final class RelationBuilder {
       return unexpanded(application, operator, scope);
     }
     boolean isAll = Conjunctions.isNextRelation(application, tool);
-    Kind kind = isWrapper || isAll ? Kind.RELATION : LabelSearch.kind(operator, definition);
+    Kind kind = isWrapper ? Kind.RELATION : LabelSearch.kind(operator, definition);
+    if (isAll && kind != Kind.RELATION) {
+      // In Next == Step, the operator Step may be the only action.
+      kind = scope.definition == null ? Kind.RELATION : Kind.GROUP;
+    }
     RelationScope inner =
         named(application, operator, scope)
             .enter(
@@ -259,11 +257,6 @@ final class RelationBuilder {
     OptionalInt step = Conjunctions.indexOfBaseAction(conjuncts, scope.name, scope.definition);
     if (step.isEmpty() && scope.isOutermost && scope.isReleased()) {
       step = Conjunctions.indexOfStep(conjuncts);
-      OpDefNode definition = scope.definition;
-      if (step.isEmpty() && isForInspection && definition != null) {
-        step = Conjunctions.indexOfExtendedAction(conjuncts, definition);
-        step.ifPresent(index -> subdivided.add(scope.name));
-      }
     }
     return step;
   }

@@ -141,7 +141,9 @@ public final class StepMembership {
 
   /**
    * Removes the call at the top of a conjunct if the tree shows it already. That happens if the
-   * leaf is the application itself. The tree has no values for primed arguments, however.
+   * leaf is the application itself. The tree has no values for primed arguments, however. The call
+   * that replaces it only binds the parameters, and has the root's name, which selects every step
+   * anyway.
    */
   private Node withoutLabel(Node conjunct, @Nullable Call label, Context context) {
     return label != null
