@@ -19,6 +19,10 @@ import (
 	"time"
 )
 
+// The actions that this driver takes. Each lists the values that it chooses with \E and that the
+// driver receives after its arguments.
+var actions = map[string][]string{"Lock": {}, "Unlock": {}, "TimeOut": {}}
+
 // Actions that this driver cannot trigger, with reasons: {"Crash": "there are no crashes yet"}
 var unsupported = map[string]string{}
 
@@ -187,7 +191,7 @@ func answer(asked request) (reply map[string]any) {
 	switch asked.Request {
 	case "hello":
 		constants = asked.Constants
-		return map[string]any{"lockstep-drive": 1, "name": "LockDriver.go", "unsupported": unsupported}
+		return map[string]any{"lockstep-drive": 1, "name": "LockDriver.go", "actions": actions, "unsupported": unsupported}
 	case "init":
 		calls = &callList{}
 		Init(constants, asked.State)

@@ -42,6 +42,10 @@ import java.util.stream.Stream;
 
 class LockDriver {
 
+  // The actions that this driver takes. Each lists the values that it chooses with \E and that the
+  // driver receives after its arguments.
+  final Map<String, List<String>> actions = Map.of("Lock", List.of(), "Unlock", List.of());
+
   // Actions that this driver cannot trigger, with reasons: Map.of("Crash", "no crashes yet")
   final Map<String, String> unsupported =
       Map.of("TimeOut", "this lock has no clock that a test could set");
@@ -327,7 +331,8 @@ class LockDriver {
     try {
       if (request.get("request").equals("hello")) {
         constants = (Map<?, ?>) request.get("constants");
-        return Map.of("lockstep-drive", 1, "name", "LockDriver.java", "unsupported", unsupported);
+        return Map.of(
+            "lockstep-drive", 1, "name", "LockDriver.java", "actions", actions, "unsupported", unsupported);
       }
       if (request.get("request").equals("init")) {
         calls.end();

@@ -12,6 +12,10 @@ import timersPromises from "node:timers/promises";
 import { promisify } from "node:util";
 import { Lock } from "./lock.mjs";
 
+// The actions that this driver takes. Each lists the values that it chooses with \E and that the
+// driver receives after its arguments.
+const actions = { Lock: [], Unlock: [], TimeOut: [] };
+
 // Actions that this driver cannot trigger, with reasons: { Crash: "there are no crashes yet" }
 const unsupported = {};
 
@@ -207,7 +211,7 @@ let constants;
 async function answer(request) {
   if (request.request === "hello") {
     constants = request.constants;
-    return { "lockstep-drive": 1, name: "LockDriver.mjs", unsupported };
+    return { "lockstep-drive": 1, name: "LockDriver.mjs", actions, unsupported };
   }
   if (request.request === "init") {
     stopTime();

@@ -29,6 +29,10 @@ class NotApplicable(Exception):
 
 
 class Driver:
+    # The actions that this driver takes. Each lists the values that it chooses with \E and that the
+    # driver receives after its arguments.
+    actions = {"Lock": [], "Unlock": [], "TimeOut": []}
+
     # Actions that this driver cannot trigger, with reasons: {"Crash": "there are no crashes yet"}
     unsupported = {}
     calls = None
@@ -403,7 +407,8 @@ def main():
         try:
             if request["request"] == "hello":
                 constants = request["constants"]
-                answer = {"lockstep-drive": 1, "name": "LockDriver.py", "unsupported": driver.unsupported}
+                answer = {"lockstep-drive": 1, "name": "LockDriver.py"}
+                answer.update(actions=driver.actions, unsupported=driver.unsupported)
             elif request["request"] == "init":
                 if driver.calls:
                     driver.calls.end()

@@ -114,6 +114,25 @@ class ActionLevelsTest {
   }
 
   @Test
+  void a_driver_may_omit_the_name_of_the_only_instance() {
+    class Hall {
+      boolean on;
+
+      boolean turn(boolean to) {
+        on = to;
+        return true;
+      }
+
+      boolean trip() {
+        boolean was = on;
+        on = false;
+        return was;
+      }
+    }
+    Design.of("binding/Hall.tla").strict().drive(Hall::new).assertHolds();
+  }
+
+  @Test
   void the_error_for_a_missing_method_lists_the_alternatives() {
     assertThatThrownBy(() -> TANK.drive(Filling::new))
         .hasMessageContainingAll("no method takes the action", "Spill()", "Drain()", "Empty()")

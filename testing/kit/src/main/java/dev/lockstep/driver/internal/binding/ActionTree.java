@@ -61,7 +61,10 @@ public final class ActionTree {
 
   /** Returns whether a driver can leave an action out without leaving any state untested. */
   public boolean isOptional(String name) {
-    return get(name).isDisabled() || get(name).onlyStutters();
+    return below(name, any -> true).stream()
+        .map(this::get)
+        .filter(each -> each.name().equals(name) || (each.isLabel() && !get(name).isDisabled()))
+        .allMatch(each -> each.isDisabled() || each.onlyStutters());
   }
 
   /**
@@ -137,10 +140,11 @@ public final class ActionTree {
   public SortedSet<String> labels(Set<String> bound) {
     Set<String> kept = new HashSet<>(bound);
     for (String name : below(root(), each -> !bound.contains(each))) {
+      List<String> inside = below(name, any -> true).stream().filter(bound::contains).toList();
       if (get(name).isLabel()
           && !name.equals(root())
-          && below(name, any -> true).stream()
-              .noneMatch(inner -> bound.contains(inner) && !get(inner).isLabel())) {
+          && !inside.isEmpty()
+          && inside.stream().allMatch(inner -> get(inner).isLabel())) {
         kept.add(name);
       }
     }
@@ -156,7 +160,12 @@ public final class ActionTree {
    * @param unsupported those among them whose methods must not be called
    */
   public Set<String> select(Set<String> methods, Set<String> exempt, Set<String> unsupported) {
-    Set<String> selected = new TreeSet<>();
+    Set<String> selected =
+        names(each -> each.isReleasedLabel() && !unsupported.contains(each.name()));
+    if (methods.containsAll(selected)) {
+      return selected;
+    }
+    selected.clear();
     // An action that the code may also take by itself is still tested through its method.
     for (String internal : exempt) {
       below(internal, name -> !unsupported.contains(name)).stream()
@@ -208,13 +217,11 @@ public final class ActionTree {
         released.stream().filter(methods::contains).forEach(selected::add);
       } else if (methods.contains(name) && !name.equals(root())) {
         selected.add(name);
-      } else {
+      } else if (!isOptional(name)) {
         if (methods.contains(name) && operator.isReleasedLabel()) {
           selected.add(name);
         }
-        operator.enclosed().stream()
-            .filter(inner -> !isOptional(name) || get(inner).isPrincipal())
-            .forEach(this::visit);
+        operator.enclosed().forEach(this::visit);
       }
     }
 
@@ -235,20 +242,27 @@ public final class ActionTree {
         names(other -> !other.name().equals(action)).stream()
             .filter(other -> !other.equals(root()) || get(other).isReleasedLabel())
             .filter(other -> below(other, any -> true).contains(action))
-            .map(this::signature)
             .toList();
     List<String> parts =
         get(action).hasOwnSteps()
             ? List.of()
-            : get(action).enclosed().stream().map(this::signature).toList();
+            : get(action).enclosed().stream().filter(part -> !isOptional(part)).toList();
     List<String> options = new ArrayList<>();
     if (!parts.isEmpty()) {
-      options.add("its parts " + String.join(" and ", parts));
+      options.add("its parts " + signatures(parts, " and "));
     }
     if (!enclosing.isEmpty()) {
-      options.add("the enclosing " + String.join(" or ", enclosing));
+      options.add("the enclosing " + signatures(enclosing, " or "));
     }
     return options.isEmpty() ? "" : "; you can also bind " + String.join(", or ", options);
+  }
+
+  /** Lists operators, without the short forms of those that belong to an instance. */
+  private String signatures(List<String> listed, String separator) {
+    return listed.stream()
+        .filter(name -> listed.stream().noneMatch(other -> other.endsWith("!" + name)))
+        .map(this::signature)
+        .collect(Collectors.joining(separator));
   }
 
   /** Returns an operator and those that it reaches through operators that may be entered. */

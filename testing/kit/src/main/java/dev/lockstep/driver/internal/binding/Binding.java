@@ -9,6 +9,7 @@ import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import java.util.Collections;
@@ -67,10 +68,12 @@ public final class Binding {
   /**
    * Runs a trial under the names that the code knows.
    *
-   * @param mentioned the actions that the options or a script name
+   * @param replayed the names of the steps that the trial replays
+   * @param inOptions the actions for which the options of the trial make exceptions
    * @param hasFinding whether a result shows a difference between code and spec
    */
-  public <T> T run(Set<String> mentioned, Attempt<T> trial, Predicate<T> hasFinding)
+  public <T> T run(
+      Set<String> replayed, Set<String> inOptions, Attempt<T> trial, Predicate<T> hasFinding)
       throws DriverException, SpecException {
     if (code.typed().isPresent()) {
       showClass(code.typed().get());
@@ -80,8 +83,11 @@ public final class Binding {
       return runDeclared(declared, trial);
     }
     Set<String> given = new TreeSet<>(exempt);
-    mentioned.stream().filter(tree::has).forEach(given::add);
-    Guess released = new Guess(given, mentioned, Operator::isReleasedLabel);
+    given.addAll(tree.names(each -> replayed.contains(each.name())));
+    given.addAll(
+        tree.names(
+            each -> inOptions.contains(each.name()) && (each.isLabel() || each.isReleasedLabel())));
+    Guess released = new Guess(given, replayed, Operator::isReleasedLabel);
     if (code.typed().isPresent()) {
       // The factory has failed, which the trial reports.
       return released.run(trial);
@@ -164,10 +170,10 @@ public final class Binding {
   /** Repeats a failed trial with today's labels, and returns the result if it is the better one. */
   private <T> Optional<T> retry(Guess released, Attempt<T> trial, Predicate<T> hasFinding)
       throws DriverException, SpecException {
-    Guess current = new Guess(released.given, released.mentioned, Operator::isLabel);
+    Guess current = new Guess(released.given, released.replayed, Operator::isLabel);
     Set<String> onlyReleased = new TreeSet<>(released.labels());
     onlyReleased.removeAll(current.labels());
-    if (released.hasShownAnyOf(onlyReleased) || released.hasShownAnyOf(Set.of(tree.root()))) {
+    if (released.hasShownAnyOf(onlyReleased)) {
       return Optional.empty();
     }
     current.leaveOutUnusedRoot();
@@ -176,6 +182,8 @@ public final class Binding {
     if (current.labels().equals(released.labels())) {
       return Optional.empty();
     }
+    // The difference of the first trial must not be reported if this one is cut short.
+    Activity.update(Activity::clearResults);
     try {
       T second = current.run(trial);
       return Optional.of(second)
@@ -197,17 +205,17 @@ public final class Binding {
   /** A set of names that an adapter which lists no actions may know. */
   private final class Guess {
     final Set<String> given;
-    final Set<String> mentioned;
+    final Set<String> replayed;
     private final Map<String, List<String>> actions;
     private final Set<String> leftOut;
     private final BoundCode bound;
 
-    Guess(Set<String> given, Set<String> mentioned, Predicate<Operator> isAction) {
+    Guess(Set<String> given, Set<String> replayed, Predicate<Operator> isAction) {
       this.given = given;
-      this.mentioned = mentioned;
+      this.replayed = replayed;
       this.actions = ActionTree.withoutChoices(tree.complete(given, isAction));
       Set<String> taken = new HashSet<>(actions.keySet());
-      taken.removeIf(name -> tree.isWithoutCode(name) && !mentioned.contains(name));
+      taken.removeIf(name -> tree.isWithoutCode(name) && !replayed.contains(name));
       this.leftOut = needless(actions, taken);
       this.bound = new BoundCode(code, actions, leftOut, earlyFailure);
     }

@@ -111,8 +111,7 @@ final class DriveEngine {
    */
   private <T extends Result> T bind(Set<String> steps, Binding.Attempt<T> trial)
       throws DriverException, SpecException {
-    Set<String> mentioned = new HashSet<>(steps);
-    mentioned.addAll(request.options.freedom().mayRefuse().keySet());
+    Set<String> mentioned = new HashSet<>(request.options.freedom().mayRefuse().keySet());
     mentioned.addAll(request.options.freedom().mayAccept().keySet());
     mentioned.addAll(declared.endings().keySet());
     Budget budget = request.options.exploration();
@@ -121,7 +120,7 @@ final class DriveEngine {
             code,
             declared,
             request.plan.isPresent() ? budget.atMost(MAX_SEARCHED_STATES) : budget)
-        .run(mentioned, trial, result -> result.assessment().outcome() == Outcome.VIOLATED);
+        .run(steps, mentioned, trial, result -> result.assessment().outcome() == Outcome.VIOLATED);
   }
 
   private TrialRules rules(CodeUnderTest bound) throws DriverException {
