@@ -69,10 +69,20 @@
       <version>${slf4j.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>examples</finalName>
+    <testResources>
+      <testResource>
+        <directory>${project.basedir}/cyclic-barrier/src/test/resources</directory>
+      </testResource>
+    </testResources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -94,6 +104,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compileSourceRoots combine.children="append">
+                <root>${project.basedir}/cyclic-barrier/src/test/java</root>
                 <root>${project.basedir}/durable-order/src/test/java</root>
                 <root>${project.basedir}/embedded-cores/src/test/java</root>
                 <root>${project.basedir}/embedded-raft/src/test/java</root>

@@ -47,4 +47,9 @@ class LockTest {
   void proved() {
     LOCK.prove("TypeOK", "Exclusive").assertHolds();
   }
+
+  @Test
+  void handsOver() {
+    Design.of("Handoff.tla").driver(Handoff::new).internal("Grant").run().assertHolds();
+  }
 }

@@ -75,7 +75,7 @@ class TutorialProjectTest {
 
     int exitCode = maven.start().waitFor();
 
-    assertThat(output).content().contains("Tests run: 6, Failures: 0, Errors: 0, Skipped: 0");
+    assertThat(output).content().contains("Tests run: 7, Failures: 0, Errors: 0, Skipped: 0");
     assertThat(exitCode).isZero();
   }
 

@@ -169,6 +169,7 @@ class InstallationTest {
   @ValueSource(
       strings = {
         "maven-project",
+        "cyclic-barrier",
         "durable-order",
         "embedded-cores",
         "embedded-raft",
