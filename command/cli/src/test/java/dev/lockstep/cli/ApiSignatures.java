@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import dev.lockstep.fixtures.TestData;
@@ -149,6 +150,23 @@ record ApiSignatures(SortedMap<String, SortedSet<String>> types) {
     return name.startsWith("tlc.engine.")
         && types.getOrDefault(name, new TreeSet<>()).stream()
             .anyMatch(fact -> INTERNAL_SUPERTYPE.matcher(fact).lookingAt());
+  }
+
+  /**
+   * Returns the new top-level types of {@code later} whose simple name another of its types has. A
+   * program that imports both packages with a wildcard would no longer compile.
+   */
+  List<String> newTypesWithTakenNames(ApiSignatures later) {
+    Map<String, List<String>> namesakes =
+        later.types.keySet().stream()
+            .filter(name -> !name.contains("$"))
+            .collect(groupingBy(name -> name.substring(name.lastIndexOf('.') + 1)));
+    return namesakes.values().stream()
+        .filter(names -> names.size() > 1)
+        .flatMap(List::stream)
+        .filter(name -> !types.containsKey(name))
+        .sorted()
+        .toList();
   }
 
   /** Returns the facts that name a type of an internal package. */

@@ -6,6 +6,7 @@ import dev.lockstep.common.internal.result.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,6 +58,23 @@ class ReleasedApiTest {
   @Test
   void no_new_signature_names_an_internal_type() {
     assertThat(added.usesOfInternalTypes()).isEmpty();
+  }
+
+  @Test
+  void no_new_type_has_the_simple_name_of_another() {
+    assertThat(released.newTypesWithTakenNames(present))
+        .as("These names are ambiguous in a program that imports two packages with *")
+        .isEmpty();
+  }
+
+  @Test
+  void a_simple_name_is_taken_by_top_level_types_only() {
+    List<String> before = List.of("a.Call", "b.Call", "a.Log", "a.Log$Entry");
+    List<String> after = new ArrayList<>(before);
+    after.addAll(List.of("b.Log", "b.Entry", "b.Step", "c.Step"));
+
+    assertThat(ApiSignatures.parse(before).newTypesWithTakenNames(ApiSignatures.parse(after)))
+        .containsExactly("b.Log", "b.Step", "c.Step");
   }
 
   @Test
