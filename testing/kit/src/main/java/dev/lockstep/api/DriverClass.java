@@ -7,6 +7,7 @@ import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.junit.Calls;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import java.lang.reflect.AccessibleObject;
@@ -200,7 +201,11 @@ final class DriverClass {
     }
     Variable variable = element.getAnnotation(Variable.class);
     if (variable != null) {
-      String name = find("variable", variable.value(), member, spec.variables());
+      String given = variable.value().isEmpty() ? member.getName() : variable.value();
+      String name =
+          ObservedValues.named(given, spec.variables())
+              .or(() -> ObservedValues.named(given, new DefinedPlaces(spec).stateFunctions()))
+              .orElseThrow(() -> unknown("variable", given, spec.variables()));
       bind(name, member, variable.absent());
     }
     ActionBinding.Declaration.of(element).ifPresent(declared -> bind((Method) member, declared));
@@ -245,11 +250,6 @@ final class DriverClass {
     return absent.isEmpty()
         ? values
         : values.withNone(StepScript.parseValue(absent, spec.modelValues()));
-  }
-
-  private static String find(String kind, String given, Member member, Collection<String> known) {
-    String name = given.isEmpty() ? member.getName() : given;
-    return ObservedValues.named(name, known).orElseThrow(() -> unknown(kind, name, known));
   }
 
   private static IllegalArgumentException unknown(

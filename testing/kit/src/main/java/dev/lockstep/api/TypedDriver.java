@@ -12,6 +12,7 @@ import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.junit.Calls;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.trace.LoggedValue;
@@ -109,12 +110,23 @@ final class TypedDriver implements Driver, TypedSteps {
     expected.forEach(call -> action(call.name()).check(call));
     expected = Set.of();
     for (Map.Entry<String, VariableBinding> variable : members().variables.entrySet()) {
-      TlaValue value = Objects.requireNonNull(start.get(variable.getKey()));
+      TlaValue value = valueIn(start, variable.getKey());
       variable.getValue().startWith(value);
       if (bindsByName()) {
         variable.getValue().checkKind(created, value);
       }
     }
+  }
+
+  /** Returns the value of a variable or a definition. One with parameters has no known entries. */
+  private TlaValue valueIn(Map<String, TlaValue> state, String name) {
+    TlaValue value = state.get(name);
+    if (value != null) {
+      return value;
+    }
+    return new DefinedPlaces(spec).hasParameters(name)
+        ? TlaValue.sequence(List.of())
+        : spec.state(state).get(name);
   }
 
   boolean bindsByName() {
@@ -170,7 +182,8 @@ final class TypedDriver implements Driver, TypedSteps {
   @Override
   public Optional<String> whyUnobservable(Map<String, TlaValue> state) {
     return members().variables.entrySet().stream()
-        .map(one -> one.getValue().whyUnobservable(Objects.requireNonNull(state.get(one.getKey()))))
+        .filter(one -> one.getValue().hasParameters())
+        .map(one -> one.getValue().whyUnobservable(valueIn(state, one.getKey())))
         .flatMap(Optional::stream)
         .findFirst();
   }

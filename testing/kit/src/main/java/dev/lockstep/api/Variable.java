@@ -12,6 +12,10 @@ import java.lang.annotation.Target;
  *
  * <p>A method with parameters shows a function whose domain never changes: {@code Long cache(String
  * n, String k)} is called for each {@code cache[n][k]} or {@code cache[n, k]}.
+ *
+ * <p>A member may also show a definition of the spec that has a value in each state, such as {@code
+ * Total}. If the definition has parameters, the member holds a map from its arguments to its
+ * values.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

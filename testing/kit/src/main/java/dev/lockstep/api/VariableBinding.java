@@ -61,6 +61,10 @@ final class VariableBinding {
     lastStart = value;
   }
 
+  boolean hasParameters() {
+    return method != null && method.arity() > 0;
+  }
+
   /** Returns why the member cannot show a value, if it cannot. */
   Optional<String> whyUnobservable(TlaValue value) {
     return entries(value, List.of()).equals(domain)

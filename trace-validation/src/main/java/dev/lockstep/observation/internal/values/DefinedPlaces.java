@@ -2,6 +2,7 @@ package dev.lockstep.observation.internal.values;
 
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.tlc.internal.definitions.Definitions;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
@@ -10,6 +11,7 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.trace.internal.KeyText;
+import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -178,6 +180,38 @@ public final class DefinedPlaces {
     SortedMap<Place, LoggedValue> resolved = new TreeMap<>();
     observed.forEach((place, value) -> add(place, value, resolved));
     return resolved;
+  }
+
+  /**
+   * Returns the value that {@code observed} is compared with, at a place that names a definition
+   * and is not yet resolved. The result is empty if there is none, or if the place has a
+   * projection.
+   */
+  public Optional<TlaValue> valueFor(Place place, LoggedValue observed, SpecState state) {
+    if (!place.path().stream().allMatch(Place.Key.class::isInstance)) {
+      return Optional.empty();
+    }
+    Optional<Place> whole = resolve(place);
+    if (whole.isPresent()) {
+      return ValueParts.at(
+          state.get(whole.get().variable()),
+          whole.get().path().stream().map(key -> ((Place.Key) key).text()).toList());
+    }
+    Map<TlaValue, TlaValue> table = new HashMap<>();
+    if (observed instanceof LoggedValue.Fields fields) {
+      fields
+          .values()
+          .forEach(
+              (key, entry) ->
+                  valueFor(place.then(new Place.Key(key)), entry, state)
+                      .ifPresent(value -> table.put(argument(key), value)));
+    }
+    return Optional.of(TlaValue.function(table));
+  }
+
+  /** Returns whether a name is that of a definition with parameters. */
+  public boolean hasParameters(String name) {
+    return isDefinition(name) && !definitions.orElseThrow().parameters(name).isEmpty();
   }
 
   private boolean hasOnlyVariables(SortedMap<Place, LoggedValue> observed) {

@@ -33,12 +33,16 @@ final class ConversionCheck {
   }
 
   /** Returns the check of the variables against a state of the spec. */
-  static ConversionCheck ofVariables(CodeUnderTest code, Map<String, TlaValue> state) {
+  static ConversionCheck ofVariables(CodeUnderTest code, TrialContext context, ModelState model) {
+    Map<String, TlaValue> state = context.space().values(model);
     ConversionCheck check = new ConversionCheck(code);
     code.shown()
         .forEach(
             (place, shown) ->
-                at(place, state).ifPresent(spec -> check.pairs.add(new Pair(place, shown, spec))));
+                (state.containsKey(place.variable())
+                        ? at(place, state)
+                        : context.places().valueFor(place, shown.logged(), model.bounded()))
+                    .ifPresent(spec -> check.pairs.add(new Pair(place, shown, spec))));
     return check;
   }
 

@@ -49,7 +49,7 @@ final class RepresentationErrors {
   /** Throws if the variables fit a state only because of a conversion. */
   void rejectLossyMatch(ModelState fitting) throws DriverException {
     if (!code.shown().isEmpty()) {
-      ConversionCheck.ofVariables(code, context.space().values(fitting)).requireExactMatch();
+      ConversionCheck.ofVariables(code, context, fitting).requireExactMatch();
     }
   }
 
@@ -78,7 +78,7 @@ final class RepresentationErrors {
   void rejectOtherRepresentation(Answer answer, List<ModelState> states)
       throws DriverException, SpecException {
     for (ModelState state : states) {
-      ConversionCheck.ofVariables(code, context.space().values(state)).requireRealDifference();
+      ConversionCheck.ofVariables(code, context, state).requireRealDifference();
     }
     if (code.typed().isEmpty()) {
       return;

@@ -11,15 +11,18 @@ import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.driver.internal.binding.OfferedSteps;
 import dev.lockstep.driver.internal.binding.UntoldChoices;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
+import dev.lockstep.driver.internal.code.CodeUnderTest.Answer;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.Observations;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.value.TlaValue;
@@ -67,6 +70,11 @@ public final class TrialContext {
   private final Set<ActionCall> universe;
   private final Set<String> leftOutActions;
   private final Observations observations;
+  private final DefinedPlaces places;
+
+  /** Why a state was last rejected for lack of a definition's value, on the current path. */
+  private Optional<String> undefined = Optional.empty();
+
   private final OmissionCounter omissions;
   private final RequirementCheck requirements;
   private final ReadCheck reads;
@@ -144,7 +152,10 @@ public final class TrialContext {
     // Actions that the model disables or the code does not support never count as beyond a bound.
     this.leftOutActions = new TreeSet<>(model.unbounded().actionLabels());
     universe.forEach(call -> leftOutActions.remove(call.name()));
-    this.observations = Observations.of(model.spec(), model.spec().initialStates());
+    this.observations =
+        Observations.of(model.spec(), model.spec().initialStates())
+            .reportingUndefined(why -> undefined = Optional.of(why));
+    this.places = new DefinedPlaces(model.spec());
     this.omissions = new OmissionCounter(model.spec().variables());
     this.reads = graph.map(ReadCheck::new).orElseGet(ReadCheck::new);
     this.offered = new OfferedSteps(model, code);
@@ -316,6 +327,10 @@ public final class TrialContext {
     List<Diagnostic> warnings = new ArrayList<>(reads.warnings());
     warnings.addAll(offered.warnings());
     omissions.warnings(observed).forEach(text -> warnings.add(DriveCode.OMITTED_VALUE.with(text)));
+    places
+        .onlyThroughDefinitions(observed)
+        .map(DriveCode.NEVER_OBSERVED::with)
+        .ifPresent(warnings::add);
     requirements.warnings().forEach(text -> warnings.add(DriveCode.UNCHECKED_PROPERTY.with(text)));
     typed.ifPresent(driver -> warnings.addAll(driver.warnings()));
     undecided.map(DriveCode.UNDECIDED::with).ifPresent(warnings::add);
@@ -335,7 +350,10 @@ public final class TrialContext {
   }
 
   public List<String> neverObserved() {
-    return model.spec().variables().stream().filter(name -> !observed.contains(name)).toList();
+    return model.spec().variables().stream()
+        .filter(
+            name -> observed.stream().noneMatch(shown -> places.variablesOf(shown).contains(name)))
+        .toList();
   }
 
   public SortedSet<String> observed() {
@@ -350,30 +368,56 @@ public final class TrialContext {
     leftOut.merge(action, 1L, Long::sum);
   }
 
-  /** Records which variables are observed, and rejects those that the spec does not have. */
-  public void recordObserved(Set<Place> places) throws DriverException {
-    for (Place place : places) {
-      if (!observed.contains(place.variable())) {
-        checkPlaces(Set.of(place));
-        observed.add(place.variable());
-      }
-    }
+  DefinedPlaces places() {
+    return places;
   }
 
-  /** Rejects places in variables that the spec does not have. */
-  public void checkPlaces(Set<Place> places) throws DriverException {
+  /**
+   * Records which variables and definitions an answer shows, and returns it with its places
+   * resolved.
+   */
+  Answer recordObserved(Answer answer) throws DriverException {
+    SortedMap<Place, LoggedValue> resolved = resolve(answer.state());
+    resolved.keySet().forEach(place -> observed.add(Application.nameIn(place.variable())));
+    return new Answer(answer.reply(), resolved);
+  }
+
+  /** Resolves the places that name definitions, and rejects those that the spec does not have. */
+  public SortedMap<Place, LoggedValue> resolve(SortedMap<Place, LoggedValue> seen)
+      throws DriverException {
     List<String> variables = model.spec().variables();
-    for (Place place : places) {
-      if (!variables.contains(place.variable())) {
+    for (Place place : seen.keySet()) {
+      if (!observed.contains(place.variable())
+          && !variables.contains(place.variable())
+          && !places.isDefinition(place.variable())) {
         throw new DriverException(
             place
                 + " is observed, but the spec has no variable "
                 + place.variable()
                 + Nearest.to(place.variable(), variables)
+                    .or(() -> Nearest.to(place.variable(), places.stateFunctions()))
                     .map(near -> " (did you mean " + near + "?)")
                     .orElse(""),
             "Its variables are: " + String.join(", ", variables) + ".");
       }
+    }
+    try {
+      return places.resolve(seen);
+    } catch (IllegalArgumentException e) {
+      throw new DriverException(String.valueOf(e.getMessage()), "");
+    }
+  }
+
+  /** Forgets the definitions that had no value on earlier paths. */
+  void beginPath() {
+    undefined = Optional.empty();
+  }
+
+  /** Rejects a finding that may be due to a state in which an observed definition has no value. */
+  void requireDefinedValues() throws DriverException {
+    if (undefined.isPresent()) {
+      throw new DriverException(
+          undefined.get(), "Give the definition a value in every state, for example with IF.");
     }
   }
 
@@ -388,7 +432,7 @@ public final class TrialContext {
           return false;
         }
       } else {
-        return differences(seen, state.bounded()).isEmpty();
+        return observations.agree(seen, state.bounded());
       }
     }
     return true;

@@ -185,14 +185,17 @@ public final class TrialWalk {
     } catch (CodeFailure e) {
       throw new FindingException(findings.failed(e, Optional.empty(), Set.of()));
     }
+    context.beginPath();
+    answer = context.recordObserved(answer);
     firstObserved = answer.state();
-    context.recordObserved(firstObserved.keySet());
     PossibleStates first = context.statesAtStart(given, firstObserved);
     possible = first;
     if (!first.hasSoundState()) {
+      context.requireDefinedValues();
       PossibleStates wide = first.isComplete() ? first : atStart(context.widestScope());
       if (wide.hasSoundState() || wide.wasCut()) {
-        leaveOpen(wide, () -> wrongStart(answer, wide));
+        Answer shown = answer;
+        leaveOpen(wide, () -> wrongStart(shown, wide));
         return;
       }
       throw new FindingException(wrongStart(answer, wide));
@@ -249,7 +252,7 @@ public final class TrialWalk {
     } catch (CodeFailure e) {
       return fail(asked, e);
     }
-    context.recordObserved(answer.state().keySet());
+    answer = context.recordObserved(answer);
     // An adapter may accept any step that it ignores, so only its refusals say something.
     if (rules.acceptsExactly()
         || answer.reply() == Reply.REFUSED
@@ -259,6 +262,7 @@ public final class TrialWalk {
     Exchange exchange = read(asked, rules, answer);
     PossibleStates next = possible().after(exchange);
     if (!next.hasSoundState()) {
+      context.requireDefinedValues();
       checkUnexplained(exchange, answer, next);
       leftOpen = true;
       return StepOutcome.LEFT_OPEN;

@@ -19,6 +19,8 @@ import dev.lockstep.paths.StateGraph;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
@@ -26,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 
 /** Replays the steps of a {@link Scenario} against the code, one at a time. */
 public final class ScenarioTrial {
@@ -108,9 +111,9 @@ public final class ScenarioTrial {
   }
 
   private static int start(Scenario scenario, TrialContext context) throws DriverException {
-    context.checkPlaces(scenario.header().state().keySet());
+    SortedMap<Place, LoggedValue> observed = context.resolve(scenario.header().state());
     for (int state = 0; state < context.space().starts().size(); state++) {
-      if (context.fits(scenario.header().state(), context.space().starts().get(state))) {
+      if (context.fits(observed, context.space().starts().get(state))) {
         return state;
       }
     }
