@@ -31,6 +31,12 @@ public final class FurtherSteps {
   private static final int MAX_STEPS = 12;
   private static final int MAX_STATES = 2_000;
 
+  /**
+   * The maximum number of further actions that have methods of their own. Almost any fault can be
+   * imitated by enough of those.
+   */
+  private static final int MAX_ACTIONS_WITH_METHODS = 2;
+
   /** A sequence of steps, and whether it has the step that the code was asked for. */
   private record Way(ModelState state, List<ActionCall> steps, boolean hasOwn) {}
 
@@ -80,6 +86,11 @@ public final class FurtherSteps {
                   step ->
                       !step.equals(call) && !context.declared().internal().contains(step.name()))
               .toList();
+      long withMethods =
+          others.stream().map(ActionCall::name).distinct().filter(context::isCallable).count();
+      if (notation == Notation.DRIVE && withMethods > MAX_ACTIONS_WITH_METHODS) {
+        continue;
+      }
       if (way.hasOwn()) {
         return others.isEmpty()
             ? List.of()
@@ -97,7 +108,8 @@ public final class FurtherSteps {
               ? List.of()
               : lines("ended as another action", way, declarations);
         }
-        if (!context.isRequired(way.state(), call)) {
+        if (!context.isRequired(way.state(), call)
+            && (withMethods == 0 || notation != Notation.DRIVE)) {
           return lines("took other steps instead", way, internal(others, notation));
         }
       }
