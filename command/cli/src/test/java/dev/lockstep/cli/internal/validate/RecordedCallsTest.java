@@ -157,10 +157,13 @@ class RecordedCallsTest {
             {'op':'Hold','from':'2026-05-01T10:00:04Z','to':'2026-05-01T10:00:05Z'}
             {'op':'Hold','from':'2026-05-01 10:00:01,5','to':'2026-05-01 10:00:02'}
             """);
-    String free = "{'op':'Free','from':'2026-05-01T12:00:05%s+0200','to':'2026-05-01T10:00:09Z'}\n";
+    String free = "{'op':'Free','from':'2026-05-01T12:00:%s+0200','to':'2026-05-01T10:00:09Z'}\n";
 
-    run("validate", "--mapping", mapping, "--merge", holds, write(free.formatted("")))
+    run("validate", "--mapping", mapping, "--merge", holds, write(free.formatted("04.999999999")))
         .assertSucceeded();
+    run("validate", "--mapping", mapping, "--merge", holds, write(free.formatted("05")))
+        .assertInconclusive()
+        .contains("only if calls with equal times overlap", "line 1 of " + holds);
     run(
             "validate",
             "--mapping",
@@ -168,7 +171,7 @@ class RecordedCallsTest {
             "--merge",
             "--by-node",
             holds,
-            write(free.formatted(".000000001")))
+            write(free.formatted("05.000000001")))
         .assertViolated()
         .contains(holds + ", line 1) is impossible");
     assertThat(
