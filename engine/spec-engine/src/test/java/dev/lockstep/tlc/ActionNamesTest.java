@@ -206,19 +206,15 @@ class ActionNamesTest {
       assertThat(steps(view, ActionFilter.only(call("Take", "2 5"))))
           .containsExactly("Take(2, 5) -> 35");
       assertThat(falseConjunct(view, call("Take", "1 5"))).isEqualTo("~(m = 1)");
-      assertThat(offered(view, 100))
-          .contains("Handle(1)", "Take(1, 5)")
-          .doesNotContain("Handle(2)");
+      assertThat(offered(view, 100)).contains("Handle(1)", "Handle(2)", "Take(1, 5)");
     }
   }
 
   @Test
-  void offered_calls_ignore_only_the_guards_inside_them() throws SpecException {
+  void offered_calls_ignore_the_guards_inside_and_around_them() throws SpecException {
     Spec spec = specs.getFirst();
 
-    assertThat(offered(spec, 100))
-        .contains("Pay(1, 1)", "Pay(1, 2)", "Crash")
-        .doesNotContain("Pay(2, 1)", "Else");
+    assertThat(offered(spec, 100)).contains("Pay(1, 1)", "Pay(1, 2)", "Crash", "Pay(2, 1)", "Else");
     assertThat(ActionNames.of(spec).offered(spec.initialStates().getFirst(), 2).truncated())
         .containsExactly("Pay");
   }
@@ -226,7 +222,7 @@ class ActionNamesTest {
   @Test
   void disabled_and_stuttering_actions_are_recognised_by_their_formulas() {
     assertThat(operators(ActionNames.Operator::isDisabled)).containsExactly("Crash", "Join");
-    assertThat(operators(ActionNames.Operator::onlyStutters)).containsExactly("Done");
+    assertThat(operators(ActionNames.Operator::onlyStutters)).containsExactly("Done", "Next");
   }
 
   private static List<String> operators(Predicate<ActionNames.Operator> test) {

@@ -90,7 +90,7 @@ class OfferedStepsTest {
   }
 
   @Test
-  void code_is_not_blamed_for_other_types_for_guards_in_next_or_for_bounds() {
+  void code_is_not_blamed_for_other_types_for_values_that_next_omits_or_for_bounds() {
     class Dimmer {
       int level;
 

@@ -36,7 +36,8 @@ public interface ActionNames {
    * @param isPrincipal whether it is a label or encloses one. The other operators occur only inside
    *     labelled actions, as helpers or as branches
    * @param isDisabled whether the configuration rules out all of its steps
-   * @param onlyStutters whether its formula allows no step that changes a variable
+   * @param onlyStutters whether its formula allows no step that changes a variable, apart from an
+   *     update beside the stuttering half of {@code [A]_v}
    */
   record Operator(
       String name,
@@ -135,8 +136,8 @@ public interface ActionNames {
 
   /**
    * Returns the labels for which the quantifiers of the next-state relation have bindings in a
-   * state. The guards around a call have to hold, but those inside it need not. A set that cannot
-   * be evaluated counts as empty.
+   * state. Neither the guards around a call nor those inside it have to hold. A set that cannot be
+   * evaluated counts as empty.
    *
    * @param limit the maximum number of calls for each name
    */

@@ -11,8 +11,6 @@ import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Instance;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Leaf;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Node;
 import dev.lockstep.tlc.engine.internal.names.Labelling.Plan;
-import dev.lockstep.tlc.engine.internal.reads.ReadScope;
-import dev.lockstep.tlc.engine.internal.syntax.InstancePrefix;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -27,7 +25,6 @@ import tlc2.tool.EvalControl;
 import tlc2.tool.IContextEnumerator;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
-import tlc2.value.impl.BoolValue;
 
 /** Computes {@link ActionNames#offered} for one state. This class is not thread-safe. */
 final class OfferSearch {
@@ -46,7 +43,7 @@ final class OfferSearch {
   private final Set<String> truncated = new TreeSet<>();
   private final IdentityHashMap<Node, Integer> visits = new IdentityHashMap<>();
 
-  /** The enclosing calls that label steps and whose outer guards hold, with their arguments. */
+  /** The enclosing calls that label steps, with their arguments. */
   private final IdentityHashMap<Node, ActionCall> entered = new IdentityHashMap<>();
 
   /** The labels for which each node has to be visited. */
@@ -123,14 +120,7 @@ final class OfferSearch {
   }
 
   private void call(Call call, Context context) {
-    Node written = call;
-    while (labelling.membership.aliases.contains(written)) {
-      written = ((Call) written).body();
-    }
-    List<Formula> beside =
-        ((Call) written)
-            .beside().stream().map(one -> new Formula(one, context, InstancePrefix.NONE)).toList();
-    if (labelling.labelCalls.contains(call) && hold(beside) && hasValues(call, context)) {
+    if (labelling.labelCalls.contains(call) && hasValues(call, context)) {
       List<TlaValue> arguments =
           call.arguments().stream().map(one -> next.argument(one, null, context, state)).toList();
       ActionCall offered = new ActionCall(next.nameOf(call.name()), arguments);
@@ -156,16 +146,7 @@ final class OfferSearch {
   private void leaf(Plan plan, Context context) {
     Wanted wanted = new Wanted(plan.inside(), ActionFilter.ALL, labelling.given);
     RouteFinder finder =
-        new RouteFinder(
-            labelling.membership,
-            wanted,
-            state,
-            budget,
-            route -> {
-              if (hold(route.outside())) {
-                add(route.call());
-              }
-            });
+        new RouteFinder(labelling.membership, wanted, state, budget, route -> add(route.call()));
     List<Formula> conjuncts = Formula.conjuncts(plan.leaf(), context);
     finder.find(conjuncts);
     ActionCall own =
@@ -179,22 +160,6 @@ final class OfferSearch {
     }
     if (finder.isTruncated()) {
       truncated.addAll(labelsBelow.getOrDefault(plan.leaf(), Set.of()));
-    }
-  }
-
-  /** Returns whether those of the conjuncts hold that do not mention the next state. */
-  private boolean hold(List<Formula> conjuncts) {
-    try {
-      for (Formula one : conjuncts) {
-        if (!ReadScope.dependsOnNextState(spec.tool(), one.node(), one.context())
-            && !(spec.tool().eval(one.node(), one.context(), state) instanceof BoolValue truth
-                && truth.val)) {
-          return false;
-        }
-      }
-      return true;
-    } catch (RuntimeException e) {
-      return false;
     }
   }
 

@@ -27,10 +27,9 @@ final class RouteFinder {
   /**
    * One way to a call.
    *
-   * @param outside the conjuncts around the call
    * @param conjuncts all conjuncts in source order, including those of the call
    */
-  record Route(ActionCall call, List<Formula> outside, List<Formula> conjuncts) {}
+  record Route(ActionCall call, List<Formula> conjuncts) {}
 
   private final LoadedSpec spec;
   private final Shapes shapes;
@@ -119,7 +118,7 @@ final class RouteFinder {
     }
     if (index == body.size()) {
       List<Formula> conjuncts = join(join(before, body), after);
-      sink.accept(new Route(wanted.complete(call, chosen), join(before, after), conjuncts));
+      sink.accept(new Route(wanted.complete(call, chosen), conjuncts));
       return;
     }
     if (depth >= MAX_DEPTH || --remaining < 0) {

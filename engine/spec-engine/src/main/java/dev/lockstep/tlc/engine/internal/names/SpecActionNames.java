@@ -5,6 +5,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Call;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Exists;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Node;
 import dev.lockstep.tlc.engine.internal.names.Labelling.Plan;
@@ -137,7 +138,12 @@ public final class SpecActionNames implements ActionNames {
         note(names, whole, enabled, changing);
         Effect own = plan.inside().isEmpty() ? whole : labelling.ownEffect(plan, context, effects);
         if (own != null && labelling.isStep(own)) {
-          note(Set.of(plan.label().name()), own, enabled, changing);
+          // The idle half of [A]_v stutters, even if a history variable is updated beside it.
+          if (own.isIdle() && !isIdleBeside(plan, context, effects)) {
+            enabled.add(plan.label().name());
+          } else {
+            note(Set.of(plan.label().name()), own, enabled, changing);
+          }
         }
         if (changing.containsAll(names)
             && changing.contains(plan.label().name())
@@ -168,6 +174,18 @@ public final class SpecActionNames implements ActionNames {
                         !enabled.contains(name),
                         enabled.contains(name) && !changing.contains(name))));
     return Collections.unmodifiableSortedMap(all);
+  }
+
+  /** Returns whether the label of a leaf is an action of its own that stands beside [A]_v. */
+  private static boolean isIdleBeside(Plan plan, Context context, StaticEffects effects) {
+    Call label = plan.label().node();
+    List<Formula> beside =
+        Formula.conjuncts(plan.leaf(), context).stream()
+            .filter(conjunct -> label != null && label.beside().contains(conjunct.node()))
+            .toList();
+    return beside.stream()
+        .map(conjunct -> effects.of(List.of(conjunct), plan.inside()))
+        .anyMatch(effect -> effect != null && effect.isIdle());
   }
 
   private void note(Set<String> names, Effect effect, Set<String> enabled, Set<String> changing) {

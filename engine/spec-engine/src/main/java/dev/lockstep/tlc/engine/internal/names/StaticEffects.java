@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.names;
 
+import dev.lockstep.tlc.engine.internal.syntax.Connectives;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -31,8 +32,13 @@ final class StaticEffects {
    * @param assigned the variables to which some branch may give a value
    * @param unchanged the variables that every branch leaves unchanged
    * @param reached the operators that the possible branches apply
+   * @param isIdle whether every branch takes the stuttering half of some {@code [A]_v}
    */
-  record Effect(Set<String> assigned, Set<String> unchanged, BitSet reached) {
+  record Effect(Set<String> assigned, Set<String> unchanged, BitSet reached, boolean isIdle) {
+
+    Effect(Set<String> assigned, Set<String> unchanged, BitSet reached) {
+      this(assigned, unchanged, reached, false);
+    }
 
     static final Effect NONE = new Effect(Set.of(), Set.of(), new BitSet());
 
@@ -43,13 +49,17 @@ final class StaticEffects {
       Effect both = one.and(other);
       Set<String> unchanged = new HashSet<>(one.unchanged);
       unchanged.retainAll(other.unchanged);
-      return new Effect(both.assigned, unchanged, both.reached);
+      return new Effect(both.assigned, unchanged, both.reached, one.isIdle && other.isIdle);
     }
 
     Effect and(Effect other) {
       BitSet names = (BitSet) reached.clone();
       names.or(other.reached);
-      return new Effect(union(assigned, other.assigned), union(unchanged, other.unchanged), names);
+      return new Effect(
+          union(assigned, other.assigned),
+          union(unchanged, other.unchanged),
+          names,
+          isIdle || other.isIdle);
     }
   }
 
@@ -179,7 +189,8 @@ final class StaticEffects {
     }
     if (opcode == ToolGlobals.OPCODE_unchanged) {
       Set<String> kept = variables(update.operands().getFirst(), 0);
-      return kept == null ? unknown : new Effect(kept, kept, unknown.reached());
+      boolean isIdle = Connectives.isStutteringHalf(formula.node());
+      return kept == null ? unknown : new Effect(kept, kept, unknown.reached(), isIdle);
     }
     if ((opcode == ToolGlobals.OPCODE_eq || opcode == ToolGlobals.OPCODE_in)
         && update.operands().getFirst().opcode() == ToolGlobals.OPCODE_prime) {

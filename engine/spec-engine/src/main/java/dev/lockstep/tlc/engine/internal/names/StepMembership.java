@@ -251,7 +251,7 @@ public final class StepMembership {
           path.calls().stream()
               .filter(call -> hiddenNames.contains(call.name()) && filter.wantsName(call.name()))
               .filter(call -> filter.wants(call.name(), call.arguments()))
-              .forEach(call -> routes.add(new RouteFinder.Route(call, List.of(), conjuncts)));
+              .forEach(call -> routes.add(new RouteFinder.Route(call, conjuncts)));
           if (routes.isEmpty()) {
             new RouteFinder(this, wanted, state, MAX_EXPLAINED, routes::add).find(conjuncts);
           }

@@ -156,6 +156,11 @@ public final class Connectives {
     return subscript == null ? null : "UNCHANGED " + source.apply(subscript);
   }
 
+  /** Returns whether a formula is the {@code UNCHANGED v} that was made of {@code [A]_v}. */
+  public static boolean isStutteringHalf(SemanticNode node) {
+    return addedAround(node, ToolGlobals.OPCODE_unchanged) != null;
+  }
+
   @SuppressWarnings("ReferenceEquality") // only an added node has the position of its operand
   private static @Nullable ExprOrOpArgNode addedAround(SemanticNode node, int opcode) {
     return node instanceof OpApplNode applied
