@@ -46,6 +46,7 @@ class ActionNamesTest {
       Passed(k) == x' = 11 + k
       Counting(A) == A /\\ Count
       Apply(A(_), k) == A(k) /\\ UNCHANGED h
+      When(g, A) == g /\\ A
       Handle(m) == x' = 20 + m /\\ UNCHANGED h
       Receive(m) == \\/ m < 2 /\\ Handle(m)
                     \\/ m >= 2 /\\ x' = 20 + m /\\ UNCHANGED h
@@ -66,6 +67,8 @@ class ActionNamesTest {
       Done == x = 99 /\\ UNCHANGED <<x, h>>
       Ratio == 1 \\div (x' - 39) = 1
       Risky == x' = 39 /\\ h' = 0 /\\ ~(x = 1 /\\ Ratio)
+      Far(k) == x' = 40
+      Relay(k) == When(k = 1, Apply(Far, k)) /\\ x' > 0
       Next == \\/ IF x = 0 THEN \\E k \\in 1..2 : Then(k) ELSE Else
               \\/ CASE x = 0 -> Arm [] x # 0 -> FALSE
               \\/ x = 0 /\\ (x = 0 => Implied) /\\ UNCHANGED h
@@ -78,7 +81,7 @@ class ActionNamesTest {
               \\/ P(17)!Next /\\ Count
               \\/ \\E m \\in 1..2 : Receive(m)
               \\/ x' = 23 /\\ Reach(x') /\\ h' = 0
-              \\/ Pick \\/ Descend(2) \\/ Old \\/ Take \\/ Crash \\/ Done \\/ Risky
+              \\/ Pick \\/ Descend(2) \\/ Old \\/ Take \\/ Crash \\/ Done \\/ Risky \\/ Relay(1)
               \\/ \\E a, b \\in 1..2 : a <= b /\\ Pay(a, b)
               \\/ \\E n \\in Nobody : Join(n)
       """;
@@ -142,6 +145,7 @@ class ActionNamesTest {
           Odd         |      | Pick -> 25
           Above       | 2    | Pick -> 24; Pick -> 25
           Deep        | 1    | Descend(2) -> 31
+          Far         | 1    | Relay(1) -> 40
           Old         |      | Old -> 33
           New         |      | Old -> 33
           Count       |      | Counted(1) -> 8; Counted(2) -> 9; Wrapped(1) -> 10; Wrapped(2) -> 11; P!Add(17, 1) -> 18; P!Inner!Set(17, 19) -> 19
@@ -160,6 +164,33 @@ class ActionNamesTest {
     assertThat(specs.getFirst().actionLabels())
         .contains("Receive", "Then", "Else", "G!Set")
         .doesNotContain("Handle", "Count", "Counting", "G!Next", "Odd");
+  }
+
+  @Test
+  void the_behaviour_of_an_instance_has_names_with_and_without_its_prefix() throws SpecException {
+    TestSpecs.writeModule(
+        folder,
+        "Template",
+        """
+        CONSTANT Step(_)
+        VARIABLE x
+        Twice == Step(1) \\/ Step(2)
+        Spec == x = 0 /\\ [][Twice]_x
+        """);
+    String body =
+        """
+        CONSTANT Step(_)
+        VARIABLE x
+        Jump(n) == x' = n
+        I == INSTANCE Template
+        Spec == I!Spec
+        """;
+    try (Spec spec =
+        TestSpecs.load(folder, "Filled", body, "SPECIFICATION Spec CONSTANT Step <- Jump")) {
+      assertThat(steps(spec, ActionFilter.only(call("I!Twice", null)))).hasSize(2);
+      assertThat(steps(spec, ActionFilter.only(call("Step", "2")))).containsExactly("Twice -> 2");
+      assertThat(steps(spec, ActionFilter.only(call("Jump", "1")))).containsExactly("Twice -> 1");
+    }
   }
 
   @Test

@@ -80,7 +80,9 @@ final class RelationBuilder {
   }
 
   Node build(SemanticNode relation, @Nullable OpDefNode definition, String name) {
-    Node root = compile(relation, new RelationScope(definition, name));
+    InstancePrefix prefix =
+        InstancePrefix.ofRelation(relation, tool.getSpecProcessor().getRootModule());
+    Node root = compile(relation, new RelationScope(definition, name, prefix));
     if (labels.contains(name) || isRootReleasedLabel) {
       parameters.putIfAbsent(name, List.of());
     }

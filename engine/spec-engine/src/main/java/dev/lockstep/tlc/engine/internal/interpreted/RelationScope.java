@@ -63,7 +63,7 @@ final class RelationScope {
   /** The arguments of the enclosing wrappers, by parameter. */
   Map<SymbolNode, Written> arguments = Map.of();
 
-  InstancePrefix prefix = InstancePrefix.NONE;
+  InstancePrefix prefix;
 
   /** The number of calls above the formula. */
   int depth;
@@ -71,7 +71,8 @@ final class RelationScope {
   /** The depth at which the released rules have ended. */
   int releasedDepth = NextRelation.Leaf.RELEASED;
 
-  RelationScope(@Nullable OpDefNode definition, String name) {
+  RelationScope(@Nullable OpDefNode definition, String name, InstancePrefix prefix) {
+    this.prefix = prefix;
     this.definition = definition;
     this.name = name;
     this.label = name;
@@ -79,7 +80,7 @@ final class RelationScope {
   }
 
   private RelationScope copy() {
-    RelationScope copy = new RelationScope(definition, name);
+    RelationScope copy = new RelationScope(definition, name, prefix);
     copy.label = label;
     copy.kind = kind;
     copy.isOutermost = isOutermost;
@@ -88,7 +89,6 @@ final class RelationScope {
     copy.after = after;
     copy.bounds = bounds;
     copy.arguments = arguments;
-    copy.prefix = prefix;
     copy.depth = depth;
     copy.releasedDepth = releasedDepth;
     return copy;

@@ -152,9 +152,10 @@ final class LabelledSpec extends ForwardingSpec implements CrossCheckedSpec {
     TLCState from = spec.toInterpreted(state).state();
     NextRelation.Visitor visitor =
         (leaf, context, path) -> {
+          LeafLabels labelled = new LeafLabels(leaf, context, path, from);
           for (InterpretedState found : spec.targets(from, leaf.action(), context, path)) {
             SpecState target = adopt.apply(state, found);
-            for (List<ActionCall> calls : label(leaf, context, path, from, found.state())) {
+            for (List<ActionCall> calls : labelled.of(found.state())) {
               if (selects(filter, calls) && accepts.test(target)) {
                 steps.add(new SpecStep(calls, target));
               }
@@ -192,38 +193,50 @@ final class LabelledSpec extends ForwardingSpec implements CrossCheckedSpec {
     return false;
   }
 
-  /** Returns the calls down to each label of a step. */
-  private List<List<ActionCall>> label(
-      NextRelation.Leaf leaf, Context context, NextRelation.Path path, TLCState from, TLCState to)
-      throws SpecException {
-    Plan plan = labelling.planOf(leaf);
-    List<Formula> conjuncts = Formula.conjuncts(leaf, context);
-    Wanted wanted = new Wanted(plan.inside(), ActionFilter.ALL, labelling.given);
-    List<List<ActionCall>> labelled = new ArrayList<>();
-    boolean keepsLabel = true;
-    if (!plan.inside().isEmpty()) {
-      StepTracer tracer = new StepTracer(membership, wanted, from, to);
+  /** Finds the labels of the steps of one instance of a leaf. */
+  private final class LeafLabels {
+    private final Plan plan;
+    private final Context context;
+    private final NextRelation.Path path;
+    private final List<Formula> conjuncts;
+    private final Wanted wanted;
+    private final StepTracer callTracer;
+    private final StepTracer choiceTracer;
+
+    LeafLabels(NextRelation.Leaf leaf, Context context, NextRelation.Path path, TLCState from) {
+      this.plan = labelling.planOf(leaf);
+      this.context = context;
+      this.path = path;
+      this.conjuncts = Formula.conjuncts(leaf, context);
+      this.wanted = new Wanted(plan.inside(), ActionFilter.ALL, labelling.given);
+      this.callTracer = new StepTracer(membership, wanted, from);
+      Wanted none = new Wanted(new BitSet(), ActionFilter.ALL, labelling.given);
+      this.choiceTracer = new StepTracer(membership, none, from);
+    }
+
+    /** Returns the calls down to each label of the step to a target. */
+    List<List<ActionCall>> of(TLCState to) throws SpecException {
+      List<List<ActionCall>> labelled = new ArrayList<>();
+      boolean keepsLabel = true;
       for (Formula conjunct : conjuncts) {
-        for (ActionCall call : tracer.calls(List.of(conjunct))) {
+        for (ActionCall call : callTracer.calls(List.of(conjunct), to)) {
           labelled.add(append(path.calls(), call));
           keepsLabel &= labelling.isBeside(plan, conjunct);
         }
       }
-    }
-    if (keepsLabel) {
-      NextRelation.Path own = labelOf(plan, path);
-      ActionCall call = own.action();
-      List<String> choices = wanted.choices(call);
-      Wanted none = new Wanted(new BitSet(), ActionFilter.ALL, labelling.given);
-      List<ActionCall> outer = own.calls().subList(0, own.calls().size() - 1);
-      for (Map<String, TlaValue> inside :
-          new StepTracer(membership, none, from, to).choices(conjuncts, choices)) {
-        Map<String, TlaValue> chosen = new HashMap<>(inside);
-        chosen.putAll(StepTracer.chosen(spec, plan.boundBelowLabel(), context, choices));
-        labelled.add(append(outer, wanted.complete(call, chosen)));
+      if (keepsLabel) {
+        NextRelation.Path own = labelOf(plan, path);
+        ActionCall call = own.action();
+        List<String> choices = wanted.choices(call);
+        List<ActionCall> outer = own.calls().subList(0, own.calls().size() - 1);
+        for (Map<String, TlaValue> inside : choiceTracer.choices(conjuncts, choices, to)) {
+          Map<String, TlaValue> chosen = new HashMap<>(inside);
+          chosen.putAll(StepTracer.chosen(spec, plan.boundBelowLabel(), context, choices));
+          labelled.add(append(outer, wanted.complete(call, chosen)));
+        }
       }
+      return labelled;
     }
-    return labelled;
   }
 
   private static NextRelation.Path labelOf(Plan plan, NextRelation.Path innermost) {
@@ -299,8 +312,9 @@ final class LabelledSpec extends ForwardingSpec implements CrossCheckedSpec {
           if (!leaf.bounds().isEmpty()) {
             Action action =
                 new Action(spec.next().unbounded(leaf), Context.Empty, leaf.action().getOpDef());
+            LeafLabels labelled = new LeafLabels(leaf, context, path, from);
             for (InterpretedState target : spec.targets(from, action, context, path)) {
-              unbounded.addAll(label(leaf, context, path, from, target.state()));
+              unbounded.addAll(labelled.of(target.state()));
             }
           }
         };

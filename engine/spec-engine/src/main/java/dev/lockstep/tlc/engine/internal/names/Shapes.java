@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
@@ -116,6 +117,11 @@ final class Shapes {
     }
     if (definition != null && !definition.getName().equals(operator.getName())) {
       names.add(InstancePrefix.written(node, definition));
+    }
+    if (node.getOperator() instanceof OpDeclNode declared) {
+      // The configuration or an instance gives a constant operator its definition.
+      Name given = names.getFirst();
+      names.add(new Name(declared.getName().toString(), given.parameters(), given.arguments()));
     }
     return names;
   }

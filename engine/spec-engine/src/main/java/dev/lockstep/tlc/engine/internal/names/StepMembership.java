@@ -79,7 +79,12 @@ public final class StepMembership {
       scan.add(next.rootName(), List.of());
       OperatorScan.Entry top =
           scan.entries().getOrDefault(next.rootName(), new OperatorScan.Entry(List.of()));
-      top.body = new Formula(relation.pred, relation.con, InstancePrefix.NONE);
+      top.body =
+          new Formula(
+              relation.pred,
+              relation.con,
+              InstancePrefix.ofRelation(
+                  relation.pred, spec.tool().getSpecProcessor().getRootModule()));
       scan.scan(top.body, List.of(top));
       all = copy(root, next.rootContext(), null, /* showsCalls= */ true);
       rest = copy(root, next.rootContext(), null, /* showsCalls= */ false);
@@ -202,15 +207,19 @@ public final class StepMembership {
     NextRelation.Visitor visitor =
         (leaf, context, path) -> {
           List<Formula> conjuncts = Formula.conjuncts(leaf, context);
+          StepTracer tracer = new StepTracer(this, wanted, from);
           for (InterpretedState found : spec.targets(from, leaf.action(), context, path)) {
             SpecState target = adopt.apply(state, found);
             if (known.contains(target)) {
               continue;
             }
             List<ActionCall> calls = new ArrayList<>(path.calls());
-            if (calls.stream().noneMatch(call -> filter.wants(call.name(), call.arguments()))) {
-              List<ActionCall> inside =
-                  new StepTracer(this, wanted, from, found.state()).calls(conjuncts);
+            if (calls.stream()
+                .noneMatch(
+                    call ->
+                        filter.wantsName(call.name())
+                            && filter.wants(call.name(), call.arguments()))) {
+              List<ActionCall> inside = tracer.calls(conjuncts, found.state());
               if (inside.isEmpty()) {
                 continue;
               }

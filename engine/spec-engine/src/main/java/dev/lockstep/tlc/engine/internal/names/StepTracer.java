@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.names;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.syntax.InstancePrefix.Name;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.failure.UndecidedActionException;
@@ -11,10 +12,13 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
@@ -31,10 +35,10 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Value;
 
 /**
- * Finds the calls that one step belongs to, by evaluating a formula on the step's two states. A
- * call counts if it is true, and so are the conjunctions, disjunctions and quantifiers around it.
- * In any other position, such as under a negation, it is enough that the call is true. This class
- * is not thread-safe.
+ * Finds the calls that steps from one state belong to, by evaluating a formula on each step's two
+ * states. A call counts if it is true, and so are the conjunctions, disjunctions and quantifiers
+ * around it. In any other position, such as under a negation, it is enough that the call is true.
+ * This class is not thread-safe.
  */
 final class StepTracer {
 
@@ -46,7 +50,6 @@ final class StepTracer {
   private final OperatorScan scan;
   private final Wanted wanted;
   private final TLCState from;
-  private final TLCState to;
   private final List<ActionCall> found = new ArrayList<>();
 
   /**
@@ -56,22 +59,28 @@ final class StepTracer {
   private @Nullable Formula doubtful;
 
   private @Nullable UndecidedActionException undecided;
+  private TLCState to = TLCState.Empty;
 
-  StepTracer(StepMembership membership, Wanted wanted, TLCState from, TLCState to) {
+  // A quantifier with n bindings has about n steps, so what they share is computed only once.
+  private final IdentityHashMap<Formula, Shapes.Shape> knownShapes = new IdentityHashMap<>();
+  private final IdentityHashMap<Formula, List<Formula>> knownBodies = new IdentityHashMap<>();
+  private final IdentityHashMap<Formula, List<ActionCall>> knownCalls = new IdentityHashMap<>();
+
+  StepTracer(StepMembership membership, Wanted wanted, TLCState from) {
     this.spec = membership.spec;
     this.shapes = membership.shapes;
     this.scan = membership.scan;
     this.wanted = wanted;
     this.from = from;
-    this.to = to;
   }
 
   /**
-   * Returns the wanted calls in conjuncts that are true of the step.
+   * Returns the wanted calls in conjuncts that are true of the step to {@code target}.
    *
    * @throws UndecidedActionException if none was found, but one could not be evaluated
    */
-  List<ActionCall> calls(List<Formula> conjuncts) throws UndecidedActionException {
+  List<ActionCall> calls(List<Formula> conjuncts, TLCState target) throws UndecidedActionException {
+    to = target;
     found.clear();
     undecided = null;
     all(conjuncts, List.of(), /* isTrue= */ true);
@@ -82,7 +91,9 @@ final class StepTracer {
   }
 
   /** Returns the values of {@code choices} for which conjuncts are true of the step. */
-  Set<Map<String, TlaValue>> choices(List<Formula> conjuncts, List<String> choices) {
+  Set<Map<String, TlaValue>> choices(
+      List<Formula> conjuncts, List<String> choices, TLCState target) {
+    to = target;
     Set<Map<String, TlaValue>> values = all(conjuncts, choices, /* isTrue= */ true);
     return values.isEmpty() ? TRUE : values;
   }
@@ -102,7 +113,7 @@ final class StepTracer {
     }
     int before = found.size();
     Set<Map<String, TlaValue>> values =
-        switch (shapes.of(formula)) {
+        switch (shapeOf(formula)) {
           case Shapes.All all -> all(all.parts(), choices, isTrue);
           case Shapes.Any any -> {
             Set<Map<String, TlaValue>> union = new LinkedHashSet<>();
@@ -126,6 +137,15 @@ final class StepTracer {
     return values.isEmpty() && isTrue ? TRUE : values;
   }
 
+  private Shapes.Shape shapeOf(Formula formula) {
+    return knownShapes.computeIfAbsent(formula, shapes::of);
+  }
+
+  private boolean areStateFunctions(ExprOrOpArgNode[] expressions, Context context) {
+    return Stream.of(expressions)
+        .noneMatch(one -> ReadScope.dependsOnNextState(spec.tool(), one, context));
+  }
+
   private boolean isOfInterest(OperatorScan.@Nullable Contents contents, List<String> choices) {
     return contents != null
         && (contents.names().intersects(wanted.names())
@@ -141,7 +161,7 @@ final class StepTracer {
       return false;
     }
     // Most bindings of a quantifier have other arguments than the logged call.
-    return !(shapes.of(alternative) instanceof Shapes.Application call)
+    return !(shapeOf(alternative) instanceof Shapes.Application call)
         || (call.body() != null && scan.applies(call.body(), wanted.names()))
         || !accepted(alternative, call).isEmpty();
   }
@@ -174,13 +194,12 @@ final class StepTracer {
 
   private Set<Map<String, TlaValue>> quantifier(
       Formula formula, Shapes.Quantifier quantifier, List<String> choices, boolean isTrue) {
-    List<Context> bindings = bindings(formula);
-    if (bindings == null) {
+    List<Formula> bodies = bodies(formula);
+    if (bodies == null) {
       return FALSE;
     }
     Set<Map<String, TlaValue>> union = new LinkedHashSet<>();
-    for (Context binding : bindings) {
-      Formula body = formula.part(quantifier.body().node(), binding);
+    for (Formula body : bodies) {
       if (!quantifier.isExistential()) {
         if (trace(body, List.of(), isTrue).isEmpty()) {
           return FALSE;
@@ -189,7 +208,7 @@ final class StepTracer {
         Set<Map<String, TlaValue>> inside = trace(body, choices, false);
         if (!inside.isEmpty()) {
           List<FormalParamNode> bound = Shapes.boundBy(quantifier.node());
-          union.addAll(product(Set.of(chosen(spec, bound, binding, choices)), inside));
+          union.addAll(product(Set.of(chosen(spec, bound, body.context(), choices)), inside));
         }
       }
     }
@@ -229,7 +248,11 @@ final class StepTracer {
   }
 
   private List<ActionCall> accepted(Formula formula, Shapes.Application call) {
-    List<ActionCall> accepted = new ArrayList<>();
+    List<ActionCall> accepted = knownCalls.get(formula);
+    if (accepted != null) {
+      return accepted;
+    }
+    accepted = new ArrayList<>();
     for (Name name : call.names()) {
       if (wanted.has(scan.numberOf(name.text()))) {
         List<TlaValue> arguments = new ArrayList<>();
@@ -238,6 +261,9 @@ final class StepTracer {
           accepted.add(new ActionCall(name.text(), arguments));
         }
       }
+    }
+    if (areStateFunctions(((OpApplNode) formula.node()).getArgs(), formula.context())) {
+      knownCalls.put(formula, accepted);
     }
     return accepted;
   }
@@ -261,7 +287,7 @@ final class StepTracer {
     }
     Formula outer = doubtful;
     doubtful = formula;
-    Shapes.Shape shape = shapes.of(formula);
+    Shapes.Shape shape = shapeOf(formula);
     if (formula.contextual().opcode() == ToolGlobals.OPCODE_cdot) {
       doubt("it is only a part of a composed step");
     } else if (shape instanceof Shapes.Application call) {
@@ -281,10 +307,7 @@ final class StepTracer {
 
   private void searchOperands(Formula formula) {
     if (formula.node() instanceof OpApplNode binder && binder.getBdedQuantBounds().length > 0) {
-      List<Context> bindings = bindings(formula);
-      for (Context binding : bindings == null ? List.<Context>of() : bindings) {
-        search(formula.part(binder.getArgs()[0], binding));
-      }
+      Objects.requireNonNullElse(bodies(formula), List.<Formula>of()).forEach(this::search);
     } else {
       for (SemanticNode operand : TlcNodes.children(formula.node())) {
         search(formula.part(operand));
@@ -292,16 +315,24 @@ final class StepTracer {
     }
   }
 
-  private @Nullable List<Context> bindings(Formula binder) {
+  /** Returns the body of a binder for each binding, or null if these cannot be enumerated. */
+  private @Nullable List<Formula> bodies(Formula binder) {
+    List<Formula> bodies = knownBodies.get(binder);
+    if (bodies != null) {
+      return bodies;
+    }
+    OpApplNode node = (OpApplNode) binder.node();
     try {
       IContextEnumerator each =
-          spec.tool()
-              .contexts((OpApplNode) binder.node(), binder.context(), from, to, EvalControl.Clear);
-      List<Context> all = new ArrayList<>();
+          spec.tool().contexts(node, binder.context(), from, to, EvalControl.Clear);
+      bodies = new ArrayList<>();
       for (Context one = each.nextElement(); one != null; one = each.nextElement()) {
-        all.add(one);
+        bodies.add(binder.part(node.getArgs()[0], one));
       }
-      return all;
+      if (areStateFunctions(node.getBdedQuantBounds(), binder.context())) {
+        knownBodies.put(binder, bodies);
+      }
+      return bodies;
     } catch (RuntimeException e) {
       doubt("the set of " + SourceText.of(binder.node()) + " cannot be enumerated");
       return null;

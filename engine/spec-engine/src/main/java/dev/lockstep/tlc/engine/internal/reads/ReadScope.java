@@ -111,7 +111,26 @@ public final class ReadScope {
   public static boolean dependsOnNextState(FastTool tool, SemanticNode formula, Context context) {
     // Check both levels: getLevelBound resolves parameters, but does not look inside a LAMBDA.
     return tool.getLevelBound(formula, context, tool.getId()) > LevelConstants.VariableLevel
-        || (formula instanceof LevelNode node && node.getLevel() > LevelConstants.VariableLevel);
+        || (formula instanceof LevelNode node && isParsedAsAction(node, context));
+  }
+
+  /**
+   * Returns whether the parser's level of a formula, or of an argument in it, is that of an action.
+   */
+  private static boolean isParsedAsAction(LevelNode formula, Context context) {
+    if (formula.getLevel() > LevelConstants.VariableLevel) {
+      return true;
+    }
+    for (SymbolNode parameter : formula.getLevelParams()) {
+      Object given = context.lookup(parameter);
+      if (given instanceof LazyValue lazy
+          ? lazy.expr instanceof LevelNode argument && isParsedAsAction(argument, lazy.con)
+          : given instanceof OpDefNode operator
+              && operator.getLevel() > LevelConstants.VariableLevel) {
+        return true;
+      }
+    }
+    return false;
   }
 
   List<Context> bindings(OpApplNode quantifier, Context context) {

@@ -1,14 +1,18 @@
 package dev.lockstep.tlc.engine.internal.syntax;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SubstInNode;
 
 /**
  * The instances through which a formula was reached. The body of {@code L(i)!Next} applies {@code
@@ -68,17 +72,49 @@ public record InstancePrefix(
     if (end == 0) {
       return this;
     }
-    OpDefNode source = operator;
-    while (!source.getSource().equals(source)) {
-      source = source.getSource();
-    }
-    ModuleNode module = source.getOriginallyDefinedInModuleNode();
-    Set<String> visible = new HashSet<>(Set.of(module.getName().toString()));
-    module.getExtendedModuleSet().forEach(other -> visible.add(other.getName().toString()));
+    OpDefNode source = source(operator);
+    Set<String> visible = visibleIn(source.getOriginallyDefinedInModuleNode());
     InstancePrefix around = at(operator);
     List<ExprOrOpArgNode> all = new ArrayList<>(around.arguments);
     all.addAll(List.of(application.getArgs()).subList(0, operator.getArity() - source.getArity()));
     return new InstancePrefix(this, around.text + name.substring(0, end), all, visible);
+  }
+
+  /**
+   * Returns the prefix of the next-state relation itself. It has one if the behaviour is that of an
+   * instance, as in {@code Spec == I!Spec}, and no other instance of that module could be meant.
+   */
+  public static InstancePrefix ofRelation(SemanticNode relation, ModuleNode root) {
+    if (relation instanceof SubstInNode instance) {
+      return ofRelation(instance.getBody(), root);
+    }
+    String module = relation.getLocation().source();
+    Map<String, OpDefNode> byPrefix = new HashMap<>();
+    for (OpDefNode definition : root.getOpDefs()) {
+      String name = definition.getName().toString();
+      OpDefNode source = source(definition);
+      if (name.contains("!")
+          && source.getArity() == definition.getArity()
+          && source.getLocation().source().equals(module)) {
+        byPrefix.put(name.substring(0, name.lastIndexOf('!') + 1), source);
+      }
+    }
+    if (byPrefix.size() != 1 || visibleIn(root).contains(module)) {
+      return NONE;
+    }
+    Map.Entry<String, OpDefNode> only = byPrefix.entrySet().iterator().next();
+    ModuleNode instantiated = only.getValue().getOriginallyDefinedInModuleNode();
+    return new InstancePrefix(NONE, only.getKey(), List.of(), visibleIn(instantiated));
+  }
+
+  private static OpDefNode source(OpDefNode operator) {
+    return operator.getSource().equals(operator) ? operator : source(operator.getSource());
+  }
+
+  private static Set<String> visibleIn(ModuleNode module) {
+    Set<String> visible = new HashSet<>(Set.of(module.getName().toString()));
+    module.getExtendedModuleSet().forEach(other -> visible.add(other.getName().toString()));
+    return visible;
   }
 
   /**
