@@ -164,8 +164,8 @@ public final class Drive {
    * blocks. The observed values decide which steps it took, and the invariants are checked on the
    * way. A name may be that of any operator that a step belongs to.
    *
-   * <p>These actions need no method. The actions under {@code hidden} in the design's mapping are
-   * internal too.
+   * <p>These actions need no method. The result has a warning if the code cannot have taken one of
+   * them anywhere. The actions under {@code hidden} in the design's mapping are internal too.
    */
   public Drive internal(String... actions) {
     List<String> names = List.of(actions);
@@ -280,8 +280,7 @@ public final class Drive {
     Settings settings = new Settings();
     options.andThen(plan).accept(settings);
     settings.declared =
-        settings.declared.withInternal(
-            Failures.unchecked(() -> design.mapping().hidden().actions()));
+        settings.declared.withHidden(Failures.unchecked(() -> design.mapping().hidden().actions()));
     settings.steps.ifPresent(settings.request::moreSteps);
     settings.maxLength.ifPresent(settings.request::maxLength);
     Budget budget =

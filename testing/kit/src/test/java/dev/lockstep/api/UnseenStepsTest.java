@@ -208,17 +208,26 @@ class UnseenStepsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "EAGER, 8 of 8 states and 13 of 13 steps",
-    "LAZY, 8 of 8 states and 13 of 13 steps",
-    "NEVER, 8 of 8 states and 12 of 13 steps"
-  })
-  void code_may_take_an_internal_step_early_late_or_never(Timing timing, String coverage) {
+  @CsvSource({"EAGER, 8 of 8 states and 13 of 13 steps", "LAZY, 8 of 8 states and 13 of 13 steps"})
+  void code_may_take_an_internal_step_early_or_late(Timing timing, String coverage) {
     Drive drive = TURNSTILE.strict().driver(() -> new Turnstile(timing)).internal("Pass");
 
     assertThat(holding(drive.run())).contains(coverage);
     holding(drive.steps(300).walk());
     holding(drive.replay("Come(1); Come(2); Come(3); Come(1)"));
+  }
+
+  @Test
+  void code_that_never_takes_an_internal_step_holds_with_a_warning() {
+    Drive drive = TURNSTILE.driver(() -> new Turnstile(Timing.NEVER)).internal("Pass");
+    String warning = "never took the internal action Pass";
+
+    assertThat(holding(drive.run())).contains("12 of 13 steps", warning);
+    assertThat(holding(drive.steps(300).walk())).contains(warning);
+    holding(
+        TURNSTILE.withMapping("Turnstile.json").strict().drive(() -> new Turnstile(Timing.NEVER)));
+    assertThat(holding(CLOCKED.driver(() -> new Bell(1)).internal("Tick").steps(0).run()))
+        .doesNotContain("never took");
   }
 
   @Test

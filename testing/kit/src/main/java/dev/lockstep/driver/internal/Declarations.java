@@ -10,20 +10,29 @@ import java.util.TreeSet;
  * The user's statements about calls that take other steps than their own. Instances are immutable.
  *
  * @param internal the operators whose steps the code may take within any call
+ * @param expected the internal operators that deserve a warning if the code never takes them
  * @param endings for an action, the other actions as which its call may end
  * @param uncalled the declared actions that the code cannot be asked to take
  */
 public record Declarations(
-    Set<String> internal, Map<String, Set<String>> endings, Set<String> uncalled) {
+    Set<String> internal,
+    Set<String> expected,
+    Map<String, Set<String>> endings,
+    Set<String> uncalled) {
 
   /** No statement: each call is one step of its own action. */
-  public static final Declarations NONE = new Declarations(Set.of(), Map.of(), Set.of());
+  public static final Declarations NONE = new Declarations(Set.of(), Set.of(), Map.of(), Set.of());
 
   /** Returns these declarations with further internal actions. */
   public Declarations withInternal(Collection<String> actions) {
-    Set<String> all = new TreeSet<>(internal);
-    all.addAll(actions);
-    return new Declarations(all, endings, uncalled);
+    return new Declarations(union(internal, actions), union(expected, actions), endings, uncalled);
+  }
+
+  /**
+   * Returns these declarations with the hidden actions of a mapping, which the code need not have.
+   */
+  public Declarations withHidden(Collection<String> actions) {
+    return new Declarations(union(internal, actions), expected, endings, uncalled);
   }
 
   /** Returns these declarations with further ways for the calls of some actions to end. */
@@ -36,19 +45,19 @@ public record Declarations(
           names.remove(action);
           all.put(action, names);
         });
-    return new Declarations(internal, all, uncalled);
+    return new Declarations(internal, expected, all, uncalled);
   }
 
   /** Returns the union of two sets of declarations. */
   public Declarations and(Declarations other) {
-    return withInternal(other.internal).withEndings(other.endings);
+    return withHidden(other.internal).withInternal(other.expected).withEndings(other.endings);
   }
 
   /** Returns these declarations for code that can be asked to take the given actions. */
   public Declarations forCodeWith(Set<String> callable) {
     Set<String> names = needingNoCall();
     names.removeAll(callable);
-    return new Declarations(internal, endings, names);
+    return new Declarations(internal, expected, endings, names);
   }
 
   /** Returns the other actions as which a call of {@code action} may end. */
@@ -66,5 +75,11 @@ public record Declarations(
   /** Returns whether nothing is declared. */
   public boolean isEmpty() {
     return internal.isEmpty() && endings.isEmpty();
+  }
+
+  private static Set<String> union(Set<String> some, Collection<String> others) {
+    Set<String> all = new TreeSet<>(some);
+    all.addAll(others);
+    return all;
   }
 }

@@ -301,7 +301,7 @@ public final class DriveCommand implements Callable<Integer> {
   private Declarations declarations() throws InputException, TraceException {
     Declarations declared = Declarations.NONE.withInternal(hidden);
     if (mapping.isPresent()) {
-      declared = declared.withInternal(Mapping.read(mapping.get()).hidden().actions());
+      declared = declared.withHidden(Mapping.read(mapping.get()).hidden().actions());
     }
     for (String ending : mayEndAs) {
       rejectIf(

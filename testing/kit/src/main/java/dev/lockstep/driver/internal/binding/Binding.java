@@ -164,7 +164,8 @@ public final class Binding {
                 name ->
                     "the adapter does not list " + tree.signature(name) + tree.alternatives(name))
             .collect(Collectors.joining("\n  ")),
-        "List each action among the adapter's actions, or as unsupported.");
+        "List each action among the adapter's actions, or as unsupported. If the code takes it by"
+            + " itself, declare it with --hidden.");
   }
 
   /** Repeats a failed trial with today's labels, and returns the result if it is the better one. */

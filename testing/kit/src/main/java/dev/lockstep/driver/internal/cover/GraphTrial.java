@@ -609,6 +609,7 @@ public final class GraphTrial {
     warnOfUntakenActions();
     if (differences.isEmpty() && exhausted.isEmpty()) {
       summary.warnings.addAll(context.untoldChoices());
+      summary.warnings.addAll(context.unusedInternalActions());
     }
     return summary;
   }

@@ -42,6 +42,10 @@ final class PossibleStates {
   private final Scope scope;
   private List<Candidate> candidates = List.of();
   private @Nullable List<Candidate> closure;
+
+  /** The candidates that were dropped because another one has their state. */
+  private final List<Candidate> merged = new ArrayList<>(0);
+
   private boolean hasSkippedSteps;
   private boolean wasCut;
   private boolean wasOwnStep;
@@ -76,6 +80,8 @@ final class PossibleStates {
       }
     }
     states.keepFitting(states.close(first), observed);
+    context.internalUse().recordAnswer(List.of(), states.candidates, states.merged);
+    states.merged.clear();
     return states;
   }
 
@@ -96,10 +102,14 @@ final class PossibleStates {
       }
     }
     boolean isUnchanged = moved == 0 && ends.size() == before.size();
-    next.keepFitting(isUnchanged ? before : next.close(distinct(ends)), exchange.observed());
+    next.keepFitting(isUnchanged ? before : next.close(next.distinct(ends)), exchange.observed());
     next.wasOwnStep = moved > 0 && next.descendsFrom(ends.subList(0, moved));
+    next.merged.addAll(merged);
+    context.internalUse().recordAnswer(candidates, next.candidates, next.merged);
+    next.merged.clear();
     if (isUnchanged && next.candidates.equals(candidates)) {
       next.closure = before;
+      next.merged.addAll(merged);
     }
     return next;
   }
@@ -243,14 +253,33 @@ final class PossibleStates {
     List<Candidate> found = new ArrayList<>();
     for (Candidate from : last) {
       for (Transition step : space.internalSteps(from.state)) {
-        follow(from, step, /* isInternal= */ true).filter(visited::add).ifPresent(found::add);
+        Optional<Candidate> next = follow(from, step, /* isInternal= */ true);
+        if (next.isPresent()) {
+          context.internalUse().recordEnabled(step.call);
+          addIfNew(next.get(), visited, found);
+        }
       }
     }
     return found;
   }
 
-  private static List<Candidate> distinct(List<Candidate> all) {
-    return all.size() < 2 ? all : all.stream().filter(Candidate.noneVisited()::add).toList();
+  private List<Candidate> distinct(List<Candidate> all) {
+    if (all.size() < 2) {
+      return all;
+    }
+    List<Candidate> found = new ArrayList<>();
+    VisitedStates<Candidate> visited = Candidate.noneVisited();
+    all.forEach(candidate -> addIfNew(candidate, visited, found));
+    return found;
+  }
+
+  private void addIfNew(
+      Candidate candidate, VisitedStates<Candidate> visited, List<Candidate> found) {
+    if (visited.add(candidate)) {
+      found.add(candidate);
+    } else if (context.internalUse().isOpen()) {
+      merged.add(candidate);
+    }
   }
 
   private void keepFitting(List<Candidate> all, SortedMap<Place, LoggedValue> observed) {

@@ -39,6 +39,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,7 @@ public final class TrialContext {
   private final UntoldChoices untold;
   private final Declarations declared;
   private final Endings endings;
+  private final InternalStepUse internalUse;
   private final FurtherSteps.Notation notation;
   private final Optional<StateGraph> graph;
   private final SortedMap<String, String> unsupported;
@@ -134,6 +136,11 @@ public final class TrialContext {
     this.declared = rules.declared();
     this.notation = rules.notation();
     this.unsupported = rules.unsupported();
+    this.internalUse =
+        new InternalStepUse(
+            declared.expected().stream()
+                .filter(declared.uncalled()::contains)
+                .collect(Collectors.toSet()));
     this.endings = new Endings(model.spec(), declared);
     this.requirements = new RequirementCheck(model);
     this.space =
@@ -214,6 +221,15 @@ public final class TrialContext {
 
   Declarations declared() {
     return declared;
+  }
+
+  InternalStepUse internalUse() {
+    return internalUse;
+  }
+
+  /** Returns the warnings about internal actions that the code cannot have taken. */
+  public List<Diagnostic> unusedInternalActions() {
+    return internalUse.warnings();
   }
 
   Endings endings() {

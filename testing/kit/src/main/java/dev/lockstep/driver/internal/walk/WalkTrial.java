@@ -180,6 +180,7 @@ public final class WalkTrial {
         .filter(action -> !changingActions.contains(action))
         .forEach(context.reads()::recordRead);
     context.recordUntestedReads(options.probe());
+    warnings.addAll(context.unusedInternalActions());
     warnings.addAll(context.untoldChoices());
     List<String> untaken =
         actions.stream().filter(action -> !context.takenActions().contains(action)).toList();
@@ -200,7 +201,7 @@ public final class WalkTrial {
   private void follow(StepChooser chooser, WalkPlan.Sample sample)
       throws FindingException, DriverException, SpecException {
     while (!walk.isLeftOpen() && mayContinue(sample)) {
-      // Where the code makes choices of its own, many states may fit from the very start.
+      // Many states may fit from the very start if the code makes choices of its own.
       if (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES) {
         warnOfShortWalk(
             "over "
