@@ -77,13 +77,18 @@ class CallValidationTest {
       holding += holds ? 1 : 0;
       Verdict accepted =
           history.calls().stream().anyMatch(CallHistory.Call::isCertain)
-                  && history.isLinearizable(/* tiesOverlap= */ false)
               ? Verdict.HOLDS
               : Verdict.INCONCLUSIVE;
 
-      assertThat(validate(lines, hasTimes, options).verdict())
+      Validation found = validate(lines, hasTimes, options);
+      assertThat(found.verdict())
           .as("seed %d: %s", seed, lines)
           .isEqualTo(holds ? accepted : Verdict.VIOLATED);
+      if (found.verdict() == Verdict.HOLDS) {
+        assertThat(warnsOfTies(found))
+            .as("seed %d: %s", seed, lines)
+            .isNotEqualTo(history.isLinearizable(/* tiesOverlap= */ false));
+      }
       if (holds) {
         lines.set(1 + random.nextInt(lines.size() - 1), "{\"lockstep-gap\":\"lost\"}");
         assertThat(validate(lines, hasTimes, options).verdict())
@@ -97,17 +102,24 @@ class CallValidationTest {
   /** Each case is a write of 5 and a read of 0, each with its thread, its start and its end. */
   @ParameterizedTest
   @CsvSource({
-    "a, 1, 2, a, 2, 3, VIOLATED",
-    "a, 2, 2, a, 2, 2, VIOLATED",
-    "a, 1, 2, b, 2, 3, INCONCLUSIVE",
-    "a, 2, 2, b, 2, 2, INCONCLUSIVE",
-    "a, 2, 3, b, 1, 2, HOLDS",
-    "a, 2, 3, a, 1, 2, HOLDS",
-    "a, 1, 3, a, 2, 4, HOLDS",
-    "a, 1, 2, b, 3, 4, VIOLATED"
+    "a, 1, 2, a, 2, 3, VIOLATED, false",
+    "a, 2, 2, a, 2, 2, VIOLATED, false",
+    "a, 1, 2, b, 2, 3, HOLDS, true",
+    "a, 2, 2, b, 2, 2, HOLDS, true",
+    "a, 2, 3, b, 1, 2, HOLDS, false",
+    "a, 2, 3, a, 1, 2, HOLDS, false",
+    "a, 1, 3, a, 2, 4, HOLDS, false",
+    "a, 1, 2, b, 3, 4, VIOLATED, false"
   })
   void equal_times_order_the_calls_of_a_thread_and_leave_those_of_two_open(
-      String writer, int from, int to, String reader, int start, int end, Verdict verdict)
+      String writer,
+      int from,
+      int to,
+      String reader,
+      int start,
+      int end,
+      Verdict verdict,
+      boolean warns)
       throws Exception {
     String line =
         "{'action':'%s','args':[1,%d],'thread':'%s','from':%d,'to':%d}".replace('\'', '"');
@@ -116,7 +128,14 @@ class CallValidationTest {
             line.formatted("Put", 5, writer, from, to),
             line.formatted("Get", 0, reader, start, end));
 
-    assertThat(validate(lines, true, SearchOptions.DEFAULT).verdict()).isEqualTo(verdict);
+    Validation found = validate(lines, true, SearchOptions.DEFAULT);
+
+    assertThat(found.verdict()).isEqualTo(verdict);
+    assertThat(warnsOfTies(found)).isEqualTo(warns);
+  }
+
+  private static boolean warnsOfTies(Validation found) {
+    return found.warnings().stream().anyMatch(text -> text.contains("equal times overlap"));
   }
 
   @Test

@@ -8,6 +8,8 @@ public enum ValidationWarning implements Diagnostic.Code {
   SPEC,
   /** The order of the events of several logs is not fully known. */
   ORDER,
+  /** The run fits only if a call overlaps another one that ends at the very time of its start. */
+  TIED_CALLS,
   /** No event shows some of the variables. */
   UNOBSERVED_VARIABLES,
   /** Calls failed or did not end, so they may or may not have taken effect. */

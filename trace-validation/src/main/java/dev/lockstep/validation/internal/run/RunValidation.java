@@ -186,7 +186,7 @@ final class RunValidation {
               : validation(outcome, stops);
     }
     if (found.verdict() == Verdict.HOLDS && calls.furthestTie().isPresent()) {
-      found = found.withDoubt(doubtAboutTies(starts));
+      found = found.withWarnings(ValidationWarning.TIED_CALLS, warningsAboutTies(starts));
     }
     checkMapping(found.verdict());
     if (found.verdict() == Verdict.VIOLATED && options.lookAhead()) {
@@ -207,22 +207,21 @@ final class RunValidation {
                     why + ". Give the definition a value in every state, for example with IF")));
   }
 
-  /** Returns a reason for an inconclusive verdict if the run holds only because ties overlap. */
-  private Optional<Diagnostic> doubtAboutTies(List<SpecState> starts)
+  /** Returns a warning if the run holds only because calls with equal times may overlap. */
+  private List<String> warningsAboutTies(List<SpecState> starts)
       throws TraceException, SpecException {
     calls.restartWithoutTies();
     Search.Decision ordered = engine.search.decide(new Line(sources.getFirst()), starts, name -> 0);
     if (holds(ordered.outcome()) && ordered.doubt().isEmpty()) {
-      return Optional.empty();
+      return List.of();
     }
-    return calls
-        .furthestTie()
+    return calls.furthestTie().stream()
         .map(
             tie ->
-                ValidationReason.AMBIGUOUS_LOG.with(
-                    ("the run fits only if calls with equal times overlap, such as those in %s and"
-                            + " %s; use a finer clock, or log a line before and after each call")
-                        .formatted(lineOf(tie.earlier()), lineOf(tie.later()))));
+                ("the run fits only if calls with equal times overlap, such as those in %s and %s;"
+                        + " use a finer clock, or log a line before and after each call")
+                    .formatted(lineOf(tie.earlier()), lineOf(tie.later())))
+        .toList();
   }
 
   private String lineOf(Origin origin) {

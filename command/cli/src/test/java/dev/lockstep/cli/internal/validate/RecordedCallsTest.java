@@ -162,8 +162,9 @@ class RecordedCallsTest {
     run("validate", "--mapping", mapping, "--merge", holds, write(free.formatted("04.999999999")))
         .assertSucceeded();
     run("validate", "--mapping", mapping, "--merge", holds, write(free.formatted("05")))
-        .assertInconclusive()
-        .contains("only if calls with equal times overlap", "line 1 of " + holds);
+        .assertSucceeded()
+        .contains(
+            "warning: the run fits only if calls with equal times overlap", "line 1 of " + holds);
     run(
             "validate",
             "--mapping",
