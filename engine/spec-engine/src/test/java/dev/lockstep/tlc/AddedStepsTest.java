@@ -69,9 +69,10 @@ class AddedStepsTest {
         "AddedReset \\/ AnotherMore                         | Reset, AnotherMore",
         "MoreOfMore                                         | MoreOfMore",
         "Next /\\ Keep                                      | Increment, Reset",
-        // A new step is not named after the actions that it uses.
-        "Increment /\\ more' = n                            | AddedNext",
-        "Increment /\\ Keep                                 | AddedNext",
+        // A step without a name of its own is named after the action that it applies.
+        "Increment /\\ more' = n                            | Increment",
+        "Increment /\\ Keep                                 | Increment",
+        // A new action is not named after the actions that it uses.
         "Helped                                             | Helped",
         "Twice(1)                                           | Twice, More",
       })

@@ -238,7 +238,10 @@ class StepsAgainstTlcTest {
     }
   }
 
-  /** Asserts that filtering by one action name at a time finds the same steps as no filter. */
+  /**
+   * Asserts that filtering by one action name at a time finds the steps that have the name on their
+   * path. They may be followed by other steps of the spec, which belong to a call of that name.
+   */
   private static void checkFilters(Spec spec, SpecState state) throws SpecException {
     List<SpecStep> all = spec.successors(state);
     for (String name : spec.actions().keySet()) {
@@ -248,7 +251,16 @@ class StepsAgainstTlcTest {
           expected.add(step);
         }
       }
-      assertThat(spec.successors(state, SingleActionFilters.named(name))).isEqualTo(expected);
+      List<SpecStep> found = spec.successors(state, SingleActionFilters.named(name));
+      assertThat(found.stream().limit(expected.size()).toList()).isEqualTo(expected);
+      for (SpecStep further : found.subList(expected.size(), found.size())) {
+        assertThat(further.calls()).extracting(ActionCall::name).contains(name);
+        assertThat(expected).extracting(SpecStep::target).doesNotContain(further.target());
+        assertThat(all)
+            .filteredOn(step -> step.action().equals(further.action()))
+            .extracting(SpecStep::target)
+            .contains(further.target());
+      }
       for (SpecStep step : expected) {
         ActionCall call =
             step.calls().stream()
