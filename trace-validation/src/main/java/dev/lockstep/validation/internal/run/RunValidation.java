@@ -186,7 +186,7 @@ final class RunValidation {
               : validation(outcome, stops);
     }
     if (found.verdict() == Verdict.HOLDS && calls.furthestTie().isPresent()) {
-      found = found.withWarnings(ValidationWarning.TIED_CALLS, warningsAboutTies(starts));
+      found = warningAboutTies(starts).map(found::withWarning).orElse(found);
     }
     checkMapping(found.verdict());
     if (found.verdict() == Verdict.VIOLATED && options.lookAhead()) {
@@ -208,20 +208,21 @@ final class RunValidation {
   }
 
   /** Returns a warning if the run holds only because calls with equal times may overlap. */
-  private List<String> warningsAboutTies(List<SpecState> starts)
+  private Optional<Diagnostic> warningAboutTies(List<SpecState> starts)
       throws TraceException, SpecException {
     calls.restartWithoutTies();
     Search.Decision ordered = engine.search.decide(new Line(sources.getFirst()), starts, name -> 0);
     if (holds(ordered.outcome()) && ordered.doubt().isEmpty()) {
-      return List.of();
+      return Optional.empty();
     }
-    return calls.furthestTie().stream()
+    return calls
+        .furthestTie()
         .map(
             tie ->
-                ("the run fits only if calls with equal times overlap, such as those in %s and %s;"
-                        + " use a finer clock, or log a line before and after each call")
-                    .formatted(lineOf(tie.earlier()), lineOf(tie.later())))
-        .toList();
+                ValidationWarning.TIED_CALLS.with(
+                    ("the run fits only if calls with equal times overlap, such as those in %s and"
+                         + " %s; use a finer clock, or log a line before and after each call")
+                        .formatted(lineOf(tie.earlier()), lineOf(tie.later()))));
   }
 
   private String lineOf(Origin origin) {

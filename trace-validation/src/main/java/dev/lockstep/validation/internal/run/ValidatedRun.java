@@ -86,6 +86,13 @@ public record ValidatedRun(
         number, header, order, warned, headerWarnings + texts.size(), stop, search);
   }
 
+  /** Returns a copy with a further warning of the search. */
+  ValidatedRun withWarning(Diagnostic warning) {
+    List<Diagnostic> all = new ArrayList<>(assessment.warnings());
+    all.add(warning);
+    return with(new Assessment(assessment.outcome(), assessment.reason(), all), stop, search);
+  }
+
   /** Returns a copy without the search's warnings of one kind. */
   public ValidatedRun withoutWarnings(Diagnostic.Code code) {
     List<Diagnostic> kept =
