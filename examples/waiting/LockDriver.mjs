@@ -211,7 +211,9 @@ let constants;
 async function answer(request) {
   if (request.request === "hello") {
     constants = request.constants;
-    return { "lockstep-drive": 1, name: "LockDriver.mjs", actions, unsupported };
+    // An adapter need not list its actions.
+    const listed = typeof actions === "undefined" ? {} : { actions };
+    return { "lockstep-drive": 1, name: "LockDriver.mjs", ...listed, unsupported };
   }
   if (request.request === "init") {
     stopTime();

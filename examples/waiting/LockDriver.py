@@ -408,7 +408,10 @@ def main():
             if request["request"] == "hello":
                 constants = request["constants"]
                 answer = {"lockstep-drive": 1, "name": "LockDriver.py"}
-                answer.update(actions=driver.actions, unsupported=driver.unsupported)
+                answer.update(unsupported=driver.unsupported)
+                # An adapter need not list its actions.
+                if hasattr(driver, "actions"):
+                    answer.update(actions=driver.actions)
             elif request["request"] == "init":
                 if driver.calls:
                     driver.calls.end()
