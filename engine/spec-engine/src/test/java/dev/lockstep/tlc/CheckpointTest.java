@@ -14,6 +14,8 @@ import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -196,14 +199,61 @@ class CheckpointTest {
     Files.writeString(file, Files.readString(file).replace(old, replacement));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"TLC", "LOCKSTEP"})
+  @Tag("ci")
+  void coverage_continues_in_the_rows_of_a_release_that_did_not_label_branches(Engine writer)
+      throws Exception {
+    engine = writer;
+    String module =
+        """
+        ---- MODULE Dial ----
+        EXTENDS Naturals
+        VARIABLES x, y
+        Init == x = 0 /\\ y = 0
+        Up == x' = x + 1 /\\ UNCHANGED y
+        Wrap == x' = 0 /\\ UNCHANGED y
+        Turn == y' = (y + 1) % 100 /\\ UNCHANGED x
+        Next == (IF x < 99 THEN Up ELSE Wrap) \\/ Turn
+        ====
+        """;
+    SpecSource source = TestSpecs.source(directory, "Dial", module, "INIT Init NEXT Next");
+    createCheckpoint(source);
+    // That release has stored four numbers for the whole IF, and four for Turn.
+    String name = "lockstep-coverage.chkpt";
+    Path file = folder().resolve("checkpoint-1").resolve(name);
+    LongBuffer rows = ByteBuffer.wrap(Files.readAllBytes(file)).asLongBuffer();
+    ByteBuffer released = ByteBuffer.allocate(8 * Long.BYTES);
+    for (int i = 0; i < 8; i++) {
+      released.putLong(rows.get(i + 4) + (i < 4 ? rows.get(i) : 0));
+    }
+    Files.write(file, released.array());
+    CRC32C checksum = new CRC32C();
+    checksum.update(released.array());
+    store(Map.of("file " + name, released.capacity() + " " + checksum.getValue()));
+
+    SearchResult recovered = search(source, 1, OptionalLong.empty(), true);
+
+    assertThat(recovered.result().distinct()).isEqualTo(10_000);
+    assertThat(recovered.actions())
+        .map(row -> row.action() + " " + row.steps())
+        .containsExactly("Next 10000", "Turn 10000");
+  }
+
   /** Replaces the digests of some parts in the manifest of the first checkpoint. */
   private void storeDigests(Map<String, String> parts) throws IOException {
+    Map<String, String> entries = new TreeMap<>();
+    parts.forEach((part, digest) -> entries.put("part " + part, digest));
+    store(entries);
+  }
+
+  private void store(Map<String, String> entries) throws IOException {
     Path file = folder().resolve("checkpoint-1").resolve("manifest");
     Properties manifest = new Properties();
     try (InputStream in = Files.newInputStream(file)) {
       manifest.load(in);
     }
-    parts.forEach((part, digest) -> manifest.put("part " + part, digest));
+    manifest.putAll(entries);
     manifest.remove("digest");
     byte[] content = new TreeMap<>(manifest).toString().getBytes(StandardCharsets.UTF_8);
     manifest.put("digest", SourceDigest.sha256(content));

@@ -8,8 +8,8 @@ import dev.lockstep.tlc.engine.internal.TlcInternals;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
-import java.io.DataInput;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -23,7 +23,9 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.SemanticNode;
 import tla2sany.st.Location;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -42,16 +44,14 @@ import tlc2.util.Context;
  */
 public final class ActionCoverage {
 
+  private static final int ROW_BYTES = 4 * Long.BYTES;
+
   private record ActionKey(String action, Place place) {}
 
   private record Counters(
       int row, LongAdder tried, LongAdder steps, LongAdder outside, LongAdder nanos) {
     Counters(int row) {
       this(row, new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
-    }
-
-    List<LongAdder> all() {
-      return List.of(tried, steps, outside, nanos);
     }
   }
 
@@ -94,20 +94,30 @@ public final class ActionCoverage {
   private final NextRelation next;
   private final Map<ActionKey, Counters> byName = new LinkedHashMap<>();
   private final IdentityHashMap<NextRelation.Leaf, Counters> byLeaf = new IdentityHashMap<>();
+  private final ReleasedRows released = new ReleasedRows();
+  private volatile boolean isMerged;
+
+  /** The counts from a checkpoint of TLC. */
+  private volatile @Nullable Tally ofTlc;
 
   public ActionCoverage(LoadedSpec spec) {
     this.tool = spec.tool();
     this.next = spec.next();
     next.forEachLeaf(
         (label, leaf) -> {
-          Location at = leaf.formula().getLocation();
-          Place place =
-              new Place(spec.diagnostics().fileOf(at.source()), at.beginLine(), at.beginColumn());
-          byLeaf.put(
-              leaf,
+          Counters counters =
               byName.computeIfAbsent(
-                  new ActionKey(label, place), name -> new Counters(byName.size())));
+                  key(spec, label, leaf.formula()), name -> new Counters(byName.size()));
+          byLeaf.put(leaf, counters);
+          ActionKey whole = key(spec, leaf.released().label(), leaf.released().formula());
+          released.add(whole.action(), whole.place(), counters.row());
         });
+  }
+
+  private static ActionKey key(LoadedSpec spec, String label, SemanticNode formula) {
+    Location at = formula.getLocation();
+    return new ActionKey(
+        label, new Place(spec.diagnostics().fileOf(at.source()), at.beginLine(), at.beginColumn()));
   }
 
   /**
@@ -134,9 +144,13 @@ public final class ActionCoverage {
     return tally;
   }
 
-  /** Removes all tallies from the {@link #counts}, because their search was abandoned. */
+  /**
+   * Removes the tallies of Lockstep's engine from the {@link #counts}, because their search was
+   * abandoned.
+   */
   public void discardTallies() {
-    tallies.clear();
+    tallies.removeIf(tally -> !tally.equals(ofTlc));
+    isMerged = isMerged && ofTlc != null;
   }
 
   /**
@@ -209,38 +223,54 @@ public final class ActionCoverage {
     }
   }
 
-  /** Returns the counts for a checkpoint. No worker may be running. */
+  /**
+   * Returns the counts for a checkpoint. No worker may be running. The last byte says whether the
+   * rows are merged, and tells these counts from those of the {@link ReleasedRows}.
+   */
   public byte[] toBytes() {
-    List<ActionCount> counts = counts();
-    ByteBuffer bytes = ByteBuffer.allocate(counts.size() * 4 * Long.BYTES);
+    List<ActionCount> counts = rows();
+    ByteBuffer bytes = ByteBuffer.allocate(counts.size() * ROW_BYTES + 1);
     for (ActionCount count : counts) {
       bytes.putLong(count.tried()).putLong(count.steps()).putLong(count.outside());
       bytes.putLong(count.time().toNanos());
     }
-    return bytes.array();
+    return bytes.put((byte) (isMerged ? 1 : 0)).array();
   }
 
-  /** Adds the counts of a checkpoint as a tally, which a fallback to TLC discards. */
-  public void readIntoTally(DataInput in) throws IOException {
+  /**
+   * Adds the counts that were saved in a checkpoint of the same model.
+   *
+   * @param isOfTlc whether TLC continues these counts. Otherwise a fallback to TLC discards them
+   */
+  public void read(InputStream in, boolean isOfTlc) throws IOException {
+    ByteBuffer bytes = ByteBuffer.wrap(in.readAllBytes());
+    boolean isReleased = bytes.limit() % ROW_BYTES == 0;
+    List<Integer> rows =
+        isReleased ? released.firstParts() : IntStream.range(0, byName.size()).boxed().toList();
+    if (bytes.limit() / ROW_BYTES != rows.size()) {
+      throw new IOException("its coverage has other actions; recover without coverage");
+    }
     Tally tally = newTally();
-    for (int row = 0; row < byName.size(); row++) {
+    ofTlc = isOfTlc ? tally : null;
+    for (int row : rows) {
       for (long[] column : List.of(tally.tried, tally.steps, tally.outside, tally.nanos)) {
-        column[row] = in.readLong();
+        column[row] += bytes.getLong();
       }
     }
+    isMerged = isReleased ? released.isAnySplit() : bytes.get() != 0;
   }
 
-  /** Adds the counts that were saved in a checkpoint of the same model. */
-  public void read(DataInput in) throws IOException {
-    for (Counters counters : byName.values()) {
-      for (LongAdder counter : counters.all()) {
-        counter.add(in.readLong());
-      }
-    }
+  /** Returns whether the counts have fewer rows than usual, because their checkpoint has. */
+  public boolean isMerged() {
+    return isMerged;
   }
 
   /** Returns the current counts, in the order in which the actions appear in the spec. */
   public List<ActionCount> counts() {
+    return isMerged ? released.merge(rows()) : rows();
+  }
+
+  private List<ActionCount> rows() {
     return byName.entrySet().stream().map(row -> count(row.getKey(), row.getValue())).toList();
   }
 

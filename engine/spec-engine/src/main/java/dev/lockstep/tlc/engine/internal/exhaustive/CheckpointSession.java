@@ -5,6 +5,7 @@ import dev.lockstep.tlc.SearchResult.Kept;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.CheckSession;
+import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
 import dev.lockstep.tlc.engine.internal.checking.ModelDigests;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.exhaustive.CheckpointFolder.UnusableFolderException;
@@ -303,13 +304,20 @@ final class CheckpointSession {
     return Long.parseLong(stored(name));
   }
 
-  /** Opens the stored coverage. */
-  DataInputStream readCoverage() throws IOException {
+  /** Adds the stored counts to the coverage. */
+  void restore(ActionCoverage coverage) throws IOException {
     if (!Files.exists(directory().resolve(COVERAGE_FILE))) {
       throw new UnusableFolderException(
           "has a checkpoint without coverage: recover without it, too");
     }
-    return read(COVERAGE_FILE);
+    try (DataInputStream in = read(COVERAGE_FILE)) {
+      coverage.read(in, storedFormat == Format.TLC);
+    }
+    if (coverage.isMerged()) {
+      note(
+          "an earlier release has counted some actions together, so the coverage shows them in one"
+              + " row; begin anew to count them separately");
+    }
   }
 
   Duration interval() {

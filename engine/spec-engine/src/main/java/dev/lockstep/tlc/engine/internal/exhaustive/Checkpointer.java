@@ -87,9 +87,7 @@ final class Checkpointer {
               + " the release of Lockstep that made it");
     }
     if (coverage.isPresent()) {
-      try (DataInputStream in = session.readCoverage()) {
-        coverage.get().read(in);
-      }
+      session.restore(coverage.get());
     }
     return new Counts(
         session.storedNumber("initial"),

@@ -17,7 +17,6 @@ import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
 import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -182,9 +181,7 @@ final class CompiledCheckpointer implements SearchCheckpoints {
               + session.stored(SEED));
     }
     if (coverage.isPresent()) {
-      try (DataInputStream in = session.readCoverage()) {
-        coverage.get().readIntoTally(in);
-      }
+      session.restore(coverage.get());
     }
     if (temporal != null) {
       temporal.schedule().resumeAt(session.storedNumber(NEXT_EARLY_CHECK));

@@ -115,6 +115,7 @@ public final class NextRelation {
    * @param bounds the conjuncts that are state predicates of an {@code MC<X>} operator
    * @param releasedDepth the number of calls from the root down to the {@linkplain RelationBuilder
    *     released label}, or {@link #RELEASED} if the released rules lead to this very leaf
+   * @param released the leaf of the released rules that is or contains this one
    * @param inside the calls in the conjuncts, if a filter can select the leaf by their names
    */
   public record Leaf(
@@ -124,6 +125,7 @@ public final class NextRelation {
       List<SemanticNode> bounds,
       InstancePrefix prefix,
       int releasedDepth,
+      ReleasedLeaf released,
       @Nullable Node inside,
       BitSet names)
       implements Node {
@@ -132,9 +134,20 @@ public final class NextRelation {
     /** Returns this leaf with the calls in its conjuncts. */
     public Leaf with(Node calls) {
       return new Leaf(
-          action, formula, conjuncts, bounds, prefix, releasedDepth, calls, calls.names());
+          action,
+          formula,
+          conjuncts,
+          bounds,
+          prefix,
+          releasedDepth,
+          released,
+          calls,
+          calls.names());
     }
   }
+
+  /** A formula that the {@linkplain RelationBuilder released rules} do not split, and its label. */
+  public record ReleasedLeaf(String label, SemanticNode formula) {}
 
   /** A callback for each leaf that a walk reaches. */
   public interface Visitor {

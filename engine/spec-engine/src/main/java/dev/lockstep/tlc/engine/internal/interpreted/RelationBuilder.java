@@ -126,7 +126,7 @@ final class RelationBuilder {
       default -> {
         OpApplNode rewritten = connectives.rewrite(application);
         yield rewritten != null && search.findsLabel(rewritten, scope)
-            ? compile(rewritten, scope.beyondRelease())
+            ? compile(rewritten, scope.beyondRelease(application))
             : leaf(application, scope);
       }
     };
@@ -176,7 +176,7 @@ final class RelationBuilder {
                 definition,
                 kind,
                 isAll || Conjunctions.isActionGroup(definition));
-    Node body = compile(definition.getBody(), isWrapper ? inner.beyondRelease() : inner);
+    Node body = compile(definition.getBody(), isWrapper ? inner.beyondRelease(application) : inner);
     return call(application, operator, List.of(definition.getParams()), body, scope);
   }
 
@@ -251,7 +251,7 @@ final class RelationBuilder {
     step = search.indexOfLabel(conjuncts, scope);
     return step.isEmpty()
         ? leaf(application, scope)
-        : split(conjuncts, step.getAsInt(), scope.beyondRelease());
+        : split(conjuncts, step.getAsInt(), scope.beyondRelease(application));
   }
 
   /** Returns the index of the conjunct into which the released rules descend. */
@@ -301,7 +301,7 @@ final class RelationBuilder {
       return call(applied, operator, among);
     }
     // The released rules end at an operator of an instance.
-    RelationScope inner = named(applied, operator, among).beyondRelease();
+    RelationScope inner = named(applied, operator, among).beyondRelease(whole);
     Kind kind = LabelSearch.kind(operator, definition);
     inner = inner.enter(applied, operator, definition, kind, /* staysOutermost= */ false);
     return !scope.hasActionArgument(applied) && search.findsLabel(definition.getBody(), inner)
@@ -339,6 +339,7 @@ final class RelationBuilder {
         List.copyOf(scope.bounds),
         scope.prefix,
         scope.releasedDepth,
+        scope.releasedLeafOf(node),
         /* inside= */ null,
         new BitSet());
   }

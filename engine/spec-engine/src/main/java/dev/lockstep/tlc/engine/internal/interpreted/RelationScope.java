@@ -71,6 +71,9 @@ final class RelationScope {
   /** The depth at which the released rules have ended. */
   int releasedDepth = NextRelation.Leaf.RELEASED;
 
+  /** The leaf with which the released rules have ended, if they have. */
+  NextRelation.@Nullable ReleasedLeaf releasedLeaf;
+
   RelationScope(@Nullable OpDefNode definition, String name, InstancePrefix prefix) {
     this.prefix = prefix;
     this.definition = definition;
@@ -91,6 +94,7 @@ final class RelationScope {
     copy.arguments = arguments;
     copy.depth = depth;
     copy.releasedDepth = releasedDepth;
+    copy.releasedLeaf = releasedLeaf;
     return copy;
   }
 
@@ -106,10 +110,16 @@ final class RelationScope {
   }
 
   /** Returns this scope for a formula that the released rules do not split. */
-  RelationScope beyondRelease() {
+  RelationScope beyondRelease(SemanticNode formula) {
     RelationScope inner = copy();
     inner.releasedDepth = isReleased() ? depth : releasedDepth;
+    inner.releasedLeaf = releasedLeafOf(formula);
     return inner;
+  }
+
+  /** Returns the leaf of the released rules that is or contains a formula of this scope. */
+  NextRelation.ReleasedLeaf releasedLeafOf(SemanticNode formula) {
+    return releasedLeaf != null ? releasedLeaf : new NextRelation.ReleasedLeaf(label, formula);
   }
 
   /** Returns this scope as if the enclosing operator had no name. */
