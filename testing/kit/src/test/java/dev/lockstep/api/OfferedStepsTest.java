@@ -87,6 +87,29 @@ class OfferedStepsTest {
     STOCK.drive(Checking::new).assertHolds();
     STOCK.driver(Checking::new).steps(1_000).walk().assertHolds();
     STOCK.drive(CheckingLate::new).assertViolated();
+
+    String step = "Move('top', 'top', 1)";
+    STOCK.driver(Checking::new).replay(step).assertHolds();
+    assertThat(STOCK.driver(CheckingLate::new).replay(step).toString())
+        .contains("violated")
+        .doesNotContain("the shelves must differ");
+  }
+
+  @Test
+  void in_a_replay_too_an_exception_does_not_refuse_a_step_that_another_state_allows() {
+    class Throwing extends Stock {
+      @Override
+      boolean move(String from, String to, int n) {
+        if (from.equals(to) || !super.move(from, to, n)) {
+          throw new IllegalArgumentException("impossible");
+        }
+        return true;
+      }
+    }
+    Result result = STOCK.drive(Throwing::new);
+
+    result.assertViolated();
+    STOCK.driver(Throwing::new).replay(replayOf(result)).assertViolated();
   }
 
   @Test

@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the calls that the next-state relation offers but that no state is known to allow, such as
@@ -51,6 +52,7 @@ public final class OfferedSteps {
   private static final int DRAW_RATE = 8;
 
   private final Spec spec;
+  private final Spec bounded;
   private final CodeUnderTest code;
   private final Random random = new Random(0);
   private final Set<ActionCall> allowedInputs = new HashSet<>();
@@ -60,10 +62,12 @@ public final class OfferedSteps {
   private final Set<String> sampled = new TreeSet<>();
   private final SortedMap<String, String> errors = new TreeMap<>();
   private int extraCalls;
+  private @Nullable CallSearch search;
 
   /** Creates the search for a labelled model. */
   public OfferedSteps(BoundedModel model, CodeUnderTest code) {
     this.spec = model.unbounded();
+    this.bounded = model.spec();
     this.code = code;
   }
 
@@ -112,6 +116,25 @@ public final class OfferedSteps {
     List<ActionCall> ofAction = candidates.get(random.nextInt(candidates.size()));
     ActionCall call = ofAction.get(random.nextInt(ofAction.size()));
     return admit(state, call) ? Optional.of(call) : Optional.empty();
+  }
+
+  /**
+   * Prepares the replay of a call that the code must refuse. A replay has no graph, so this method
+   * searches the model for a state that allows the call. As in a walk, the call is invalid if no
+   * such state is known.
+   */
+  public void prepareReplay(SpecState state, ActionCall call) throws SpecException {
+    ActionCall inputs = inputs(call);
+    if (inputs.arguments().isEmpty() || rules(call).onlyIfAllowed()) {
+      return;
+    }
+    if (search == null) {
+      search = new CallSearch(bounded, this::recordAllowed);
+    }
+    search.continueUntil(() -> allowedInputs.contains(inputs));
+    if (!allowedInputs.contains(inputs)) {
+      admit(state, call);
+    }
   }
 
   /** Returns the forbidden calls that are offered in a state, grouped by action. */

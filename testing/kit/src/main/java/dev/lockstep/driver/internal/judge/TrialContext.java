@@ -513,6 +513,15 @@ public final class TrialContext {
         walk.statesAtNextCall().getLast().unbounded, call -> forbids(call, allowed));
   }
 
+  /** Prepares a call of a script, so that its answer is judged as in the drive that printed it. */
+  public void prepareReplay(TrialWalk walk, ActionCall call) throws SpecException {
+    if (forbids(call, walk.allowed())) {
+      offered.prepareReplay(walk.statesAtNextCall().getLast().unbounded, call);
+    } else if (mayTake(call, walk.allowed())) {
+      offered.recordAllowed(call);
+    }
+  }
+
   public OfferedSteps offered() {
     return offered;
   }

@@ -50,6 +50,7 @@ public final class ScenarioTrial {
     TrialWalk walk = new TrialWalk(context, code, start(scenario, context));
     DriveSummary summary = new DriveSummary();
     int replayed = 0;
+    boolean hasForbiddenStep = false;
     try {
       walk.start();
       for (int i = 0; i < scenario.events().size() && !walk.isLeftOpen(); i++) {
@@ -59,6 +60,7 @@ public final class ScenarioTrial {
         Map<String, TlaValue> before = context.space().values(walk.states().getFirst());
         TrialWalk.StepOutcome outcome = walk.take(call);
         replayed++;
+        hasForbiddenStep |= !allowed && outcome != TrialWalk.StepOutcome.NOT_APPLICABLE;
         summary.edges += outcome == TrialWalk.StepOutcome.TAKEN ? 1 : 0;
         audience.show(
             new Shown(
@@ -88,6 +90,8 @@ public final class ScenarioTrial {
     }
     code.finish();
     context.addTo(summary);
+    // The shortest run to a difference may consist of a single step that the code has to refuse.
+    summary.hasTakenSteps |= hasForbiddenStep;
     return summary;
   }
 

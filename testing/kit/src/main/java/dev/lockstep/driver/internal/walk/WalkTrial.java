@@ -144,6 +144,7 @@ public final class WalkTrial {
         walk.end();
         return;
       }
+      context.prepareReplay(walk, call);
       take(call);
     }
     if (!walk.isLeftOpen()) {
@@ -357,6 +358,8 @@ public final class WalkTrial {
     summary.driving = summary.elapsed;
     summary.otherWays = new TrialReport.OtherWaysTaken(walks, steps, options.seed());
     context.addTo(summary);
+    // The shortest run to a difference may consist of a single step that the code has to refuse.
+    summary.hasTakenSteps |= plan instanceof WalkPlan.Script && forbidden > notApplicable;
     summary.warnings.addAll(warnings);
     return summary;
   }
