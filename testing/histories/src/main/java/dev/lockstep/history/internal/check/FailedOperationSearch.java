@@ -23,10 +23,14 @@ import java.util.stream.Stream;
  */
 final class FailedOperationSearch {
 
-  /** The search gets as much time as the check has taken, and at least this much. */
-  private static final Duration MIN_TIME = Duration.ofSeconds(2);
+  /**
+   * The search gets as much time as the check has taken, and at least this much. Its limit on
+   * configurations usually ends it long before, so that the warning does not depend on the load.
+   */
+  private static final Duration MIN_TIME = Duration.ofSeconds(15);
 
-  private static final long MAX_CONFIGURATIONS = 100_000;
+  /** The configurations that one check may visit, besides a few for each operation. */
+  private static final long SPARE_CONFIGURATIONS = 5_000;
 
   /** The number of latest failures to try, if the check cannot cope with all of them. */
   private static final int RECENT_FAILURES = 8;
@@ -110,7 +114,8 @@ final class FailedOperationSearch {
     }
     HistoryReport report;
     try {
-      Budget budget = new Budget(MAX_CONFIGURATIONS, Duration.ofNanos(nanosLeft));
+      Budget budget =
+          new Budget(SPARE_CONFIGURATIONS + 4L * operations.size(), Duration.ofNanos(nanosLeft));
       report = check.apply(withUnknownOutcomes(new HashSet<>(unknown)), budget, 1);
     } catch (HistoryException | RuntimeException unfit) {
       // The model has not seen the failed operations before, and may reject their arguments.
