@@ -122,6 +122,20 @@ class LostExceptionTest {
   }
 
   @Test
+  void reading_one_failure_does_not_excuse_another_from_the_same_helper() {
+    Result result =
+        driver(
+                code -> {
+                  code.onRaise = calls -> calls.executor().submit(() -> crash());
+                  code.onLower = calls -> calls.executor().submit(() -> crash()).exceptionNow();
+                })
+            .steps(60)
+            .walk();
+
+    assertResult(result, Verdict.INCONCLUSIVE, "a submitted task failed");
+  }
+
+  @Test
   void an_unread_failure_of_a_task_is_inconclusive() {
     Runnable crash = LostExceptionTest::crash;
     Callable<Object> declared =
@@ -222,6 +236,18 @@ class LostExceptionTest {
     void lower() {}
   }
 
+  static class Agreeing {
+    @Action(onlyIfAllowed = true)
+    boolean raise() {
+      return true;
+    }
+
+    @Action(onlyIfAllowed = true)
+    boolean lower() {
+      return true;
+    }
+  }
+
   static class BlackBox {
     private int level;
 
@@ -243,6 +269,11 @@ class LostExceptionTest {
         LEVEL.driver(Empty::new).steps(20).walk(), Verdict.INCONCLUSIVE, "shows no variable");
     assertResult(
         LEVEL.driver(Empty::new).replay("Raise"), Verdict.INCONCLUSIVE, "shows no variable");
+    assertResult(LEVEL.drive(Agreeing::new), Verdict.INCONCLUSIVE, "shows no variable");
+    assertResult(
+        LEVEL.driver(Level::new).unsupported("Raise", "none").unsupported("Lower", "none").run(),
+        Verdict.INCONCLUSIVE,
+        "not seen to take any step");
     LEVEL.drive(BlackBox::new).assertHolds();
     LEVEL.driver(BlackBox::new).steps(50).walk().assertHolds();
   }

@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -238,6 +239,7 @@ public final class ObservedValues {
   private static boolean promisesOrder(Collection<?> items) {
     return items instanceof SequencedCollection
         || items instanceof EnumSet
+        || items instanceof CopyOnWriteArraySet
         || items.spliterator().hasCharacteristics(Spliterator.ORDERED);
   }
 

@@ -62,10 +62,12 @@ public final class TaskFailure {
     return wasInterrupted && !(exception instanceof Error);
   }
 
-  /** Returns a key that is equal for exceptions of one class that one statement has thrown. */
+  /**
+   * Returns a key that is equal for exceptions of one class and with one stack. The top frame is
+   * not enough, because unrelated calls share helpers such as {@code Optional.orElseThrow}.
+   */
   List<Object> kind() {
-    StackTraceElement[] stack = exception.getStackTrace();
-    return List.of(exception.getClass(), stack.length == 0 ? "" : stack[0]);
+    return List.of(exception.getClass(), List.of(exception.getStackTrace()));
   }
 
   private static boolean isChecked(Throwable exception) {

@@ -253,8 +253,9 @@ public final class TrialWalk {
       return fail(asked, e);
     }
     answer = context.recordObserved(answer);
-    // An adapter may accept any step that it ignores, so only its refusals say something.
-    if (rules.acceptsExactly()
+    // An adapter may accept any step that it ignores, so only its refusals say something. Nor
+    // does the success of a method that is called only if it must succeed.
+    if ((rules.acceptsExactly() && !(rules.onlyIfAllowed() && rules.outputs().isEmpty()))
         || answer.reply() == Reply.REFUSED
         || (code.typed().isPresent() && answer.reply() != Reply.TAKEN)) {
       context.recordTellingAnswer();

@@ -84,7 +84,9 @@ public final class DriveWarnings {
                       + " with it; let it show some"));
     }
     if (summary.edges == 0 && !summary.hasTakenSteps) {
-      warnings.add(DriveCode.VACUOUS.with("the code was not seen to take any step of the spec"));
+      warnings.add(
+          (summary.steps == 0 ? DriveCode.NOTHING_SHOWN : DriveCode.VACUOUS)
+              .with("the code was not seen to take any step of the spec"));
     }
     return warnings;
   }
