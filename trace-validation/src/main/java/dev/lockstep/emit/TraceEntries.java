@@ -68,6 +68,9 @@ final class TraceEntries {
   boolean maySkipSeveral;
   boolean changesBySeveralSteps;
 
+  /** The largest number of arguments that an event gives, by action. */
+  final Map<String, Integer> mostArguments = new TreeMap<>();
+
   TraceEntries(
       FreshNames names,
       Emitter.Values form,
@@ -168,7 +171,7 @@ final class TraceEntries {
    * Returns the exception for a feature that cannot be emitted. Ignoring the feature would let TLC
    * accept runs that the validator rejects.
    */
-  private static CannotEmitException unsupported(String feature) {
+  static CannotEmitException unsupported(String feature) {
     return new CannotEmitException(
         "a module for TLC cannot express "
             + feature
@@ -191,6 +194,7 @@ final class TraceEntries {
     fields.put("action", TlaText.string(action));
     if (call.isPresent() && call.get().arguments().isPresent()) {
       arguments(call.get().arguments().get(), fields);
+      mostArguments.merge(action, call.get().arguments().get().size(), Math::max);
     }
   }
 

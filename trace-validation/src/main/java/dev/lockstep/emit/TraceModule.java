@@ -76,6 +76,13 @@ final class TraceModule {
     for (Emitter.Run run : runs) {
       entries.add(run);
     }
+    for (Map.Entry<String, Integer> most : entries.mostArguments.entrySet()) {
+      String action = most.getKey();
+      if (most.getValue() > spec.actions().getOrDefault(action, List.of()).size()
+          && !ActionNames.choices(spec, action).isEmpty()) {
+        throw TraceEntries.unsupported("the values that " + action + " chooses");
+      }
+    }
     boolean arguments = entries.plainArguments || entries.loggedArguments;
     StepRelations steps =
         new StepRelations(

@@ -97,11 +97,14 @@ public record Scenario(String name, TraceHeader header, List<TraceEvent> events)
     }
   }
 
+  /** An unknown value before a known one is a choice that the code is not told. */
+  private static boolean endsWithUnknown(List<LoggedValue> arguments) {
+    return !arguments.isEmpty() && arguments.getLast() instanceof LoggedValue.Nothing;
+  }
+
   private static TraceEvent complete(TraceEvent event, Path file) throws TraceException {
     boolean oneStep = event.steps().calls().size() == 1 && !event.steps().isOptional();
-    if (!oneStep
-        || event.arguments().isEmpty()
-        || event.arguments().get().contains(new LoggedValue.Nothing())) {
+    if (!oneStep || event.arguments().isEmpty() || endsWithUnknown(event.arguments().get())) {
       throw new TraceException(
           file.toString(),
           event.line(),

@@ -12,7 +12,6 @@ import dev.lockstep.design.internal.SpecLocator;
 import dev.lockstep.driver.Driver;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Finding;
-import dev.lockstep.driver.FindingScenario;
 import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.TrialReport.Coverage;
@@ -24,6 +23,7 @@ import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.driver.internal.run.DriveResult;
+import dev.lockstep.driver.internal.run.SavedRun;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.ActionCall;
@@ -103,7 +103,7 @@ final class SpecTestFactory {
       DriveResult result = request(annotation).build().run(model, code, progress -> {});
       DriveSummary summary = result.summary();
       if (!annotation.scenario().isEmpty() && summary.finding().isPresent()) {
-        FindingScenario.write(Path.of(annotation.scenario()), model, summary.finding().get());
+        SavedRun.of(result, summary.finding().get()).write(Path.of(annotation.scenario()));
       }
       tests.addAll(new SpecTestFactory(result, annotation.strict()).tests());
       return tests;

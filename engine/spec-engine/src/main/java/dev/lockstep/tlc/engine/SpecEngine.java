@@ -227,7 +227,9 @@ public sealed class SpecEngine implements Spec {
   public List<SpecStep> successors(
       SpecState state, ActionFilter filter, Predicate<SpecState> accepts) throws SpecException {
     List<SpecStep> direct = spec.successors(state, filter, accepts);
-    return names().membership().complete(direct, state, filter, accepts, (from, to) -> to);
+    List<SpecStep> named =
+        names().membership().complete(direct, state, filter, accepts, (from, to) -> to);
+    return names().withChosen(named, state, filter, accepts);
   }
 
   @Override
@@ -339,9 +341,11 @@ public sealed class SpecEngine implements Spec {
       throws SpecException {
     TLCState asked = spec.toInterpreted(state).state();
     StepMembership membership = names().membership();
-    return spec.walk(
-        () -> "the next-state relation",
-        () -> membership.complete(explainer.explain(asked, filter), asked, filter));
+    List<ActionExplanation> named =
+        spec.walk(
+            () -> "the next-state relation",
+            () -> membership.complete(explainer.explain(asked, filter), asked, filter));
+    return names().withChosen(named, state, filter);
   }
 
   @Override

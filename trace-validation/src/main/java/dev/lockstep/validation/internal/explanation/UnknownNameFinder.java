@@ -6,6 +6,7 @@ import dev.lockstep.observation.internal.shape.SpecShapes;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
@@ -49,7 +50,8 @@ final class UnknownNameFinder {
               List.copyOf(actions.keySet())));
     }
     int given = call.arguments().map(List::size).orElse(parameters.size());
-    if (given != parameters.size()) {
+    List<String> choices = ActionNames.choices(spec, name);
+    if (given < parameters.size() || given > parameters.size() + choices.size()) {
       return Optional.of(
           new Reason.UnknownArgument(
               call.toString(),
@@ -59,7 +61,8 @@ final class UnknownNameFinder {
                   + ", but the spec's action takes "
                   + (parameters.isEmpty()
                       ? "none"
-                      : parameters.size() + ": " + String.join(", ", parameters))));
+                      : parameters.size() + ": " + String.join(", ", parameters))
+                  + (choices.isEmpty() ? "" : ", and chooses " + String.join(", ", choices))));
     }
     return Optional.empty();
   }

@@ -18,7 +18,6 @@ import dev.lockstep.diagram.StepNames;
 import dev.lockstep.driver.CommandLine;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Finding;
-import dev.lockstep.driver.FindingScenario;
 import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.Freedom;
 import dev.lockstep.driver.Rerun;
@@ -31,6 +30,7 @@ import dev.lockstep.driver.internal.run.DriveJson;
 import dev.lockstep.driver.internal.run.DriveRequest;
 import dev.lockstep.driver.internal.run.DriveResult;
 import dev.lockstep.driver.internal.run.ReplayResult;
+import dev.lockstep.driver.internal.run.SavedRun;
 import dev.lockstep.mapping.Mapping;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Cover;
@@ -345,7 +345,7 @@ public final class DriveCommand implements Callable<Integer> {
     Verdict verdict = Verdicts.of(result.assessment().outcome());
     output.phases().recordVerdict(verdict);
     output.phases().begin(PhaseTracker.REPORTING);
-    List<Path> written = save(model, result.summary().findings);
+    List<Path> written = save(result);
     if (output.isJson()) {
       output.print(output.document().<ObjectNode>setAll(result.toJson()));
     } else {
@@ -392,13 +392,12 @@ public final class DriveCommand implements Callable<Integer> {
    * Writes the first run to the file of {@code --scenario}. Each further run goes to a file in the
    * same directory, with the name of its action appended.
    */
-  private List<Path> save(BoundedModel model, List<Finding> findings)
-      throws InputException, IOException {
+  private List<Path> save(DriveResult result) throws InputException, IOException {
     List<Path> written = new ArrayList<>();
     if (scenario.isPresent()) {
-      for (Finding found : findings) {
+      for (Finding found : result.summary().findings) {
         Path file = written.isEmpty() ? scenario.get() : siblingFile(scenario.get(), found);
-        output.save(file, () -> FindingScenario.write(file, model, found));
+        output.save(file, () -> SavedRun.of(result, found).write(file));
         written.add(file);
       }
     }

@@ -82,6 +82,17 @@ public interface ActionNames {
     return actions;
   }
 
+  /** Returns the {@linkplain Operator#choices choices} of an action of any spec. */
+  static List<String> choices(Spec spec, String action) {
+    return spec instanceof Source source ? source.actionNames().choices(action) : List.of();
+  }
+
+  /**
+   * Returns the {@linkplain Operator#choices choices} of an action. A filter may give the first of
+   * them after the action's arguments, if it has a sketch for each.
+   */
+  List<String> choices(String action);
+
   /** Returns the name of the next-state relation. */
   String root();
 

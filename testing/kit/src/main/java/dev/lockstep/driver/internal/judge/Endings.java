@@ -4,7 +4,10 @@ import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -15,12 +18,12 @@ import java.util.Map;
  * name. If there is none, the parameter in the same position counts, unless its name has matched
  * another. A parameter without a counterpart may have any value.
  */
-final class Endings {
+public final class Endings {
 
   private final Map<String, List<String>> parameters;
   private final Declarations declared;
 
-  Endings(Spec spec, Declarations declared) {
+  public Endings(Spec spec, Declarations declared) {
     this.parameters = spec.actions();
     this.declared = declared;
   }
@@ -46,6 +49,24 @@ final class Endings {
       }
     }
     return true;
+  }
+
+  /** Returns the calls as which a call may end, with unknown values where it has no counterpart. */
+  public List<LoggedCall> of(ActionCall call) {
+    List<LoggedCall> endings = new ArrayList<>();
+    for (String name : declared.endingsOf(call.name())) {
+      int count = parameters.getOrDefault(name, List.of()).size();
+      List<LoggedValue> arguments =
+          new ArrayList<>(Collections.nCopies(count, new LoggedValue.Nothing()));
+      for (int i = 0; i < call.arguments().size(); i++) {
+        int position = counterpart(call, i, new ActionCall(name, List.of()));
+        if (position >= 0) {
+          arguments.set(position, LoggedValue.of(call.arguments().get(i)));
+        }
+      }
+      endings.add(LoggedCall.of(name, arguments));
+    }
+    return endings;
   }
 
   /** Returns whether a call has returned something, and {@code other} has all these values. */

@@ -55,7 +55,7 @@ public final class ScenarioTrial {
       walk.start();
       for (int i = 0; i < scenario.events().size() && !walk.isLeftOpen(); i++) {
         ActionCall call =
-            call(scenario, i, context.callsToTry(walk.statesAtNextCall(), walk.allowed()));
+            call(model, scenario, i, context.callsToTry(walk.statesAtNextCall(), walk.allowed()));
         boolean allowed = context.mayTake(call, walk.allowed());
         Map<String, TlaValue> before = context.space().values(walk.states().getFirst());
         TrialWalk.StepOutcome outcome = walk.take(call);
@@ -95,10 +95,11 @@ public final class ScenarioTrial {
     return summary;
   }
 
-  private static ActionCall call(Scenario scenario, int index, Collection<ActionCall> known)
+  private static ActionCall call(
+      BoundedModel model, Scenario scenario, int index, Collection<ActionCall> known)
       throws DriverException {
     TraceEvent event = scenario.events().get(index);
-    LoggedCall wanted = Scenario.call(event);
+    LoggedCall wanted = LoggedChoices.fromLog(model.spec(), Scenario.call(event));
     return known.stream()
         .filter(call -> LoggedCalls.matches(wanted, call))
         .findFirst()

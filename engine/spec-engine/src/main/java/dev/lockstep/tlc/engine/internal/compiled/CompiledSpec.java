@@ -131,7 +131,9 @@ public final class CompiledSpec extends ForwardingSpec implements CrossCheckedSp
       SpecState state, ActionFilter filter, Predicate<SpecState> accepts) throws SpecException {
     DualState from = states.checkOwn(state);
     List<SpecStep> direct = byPath(from, filter, accepts);
-    return names().membership().complete(direct, from, filter, accepts, this::adopt);
+    List<SpecStep> named =
+        names().membership().complete(direct, from, filter, accepts, this::adopt);
+    return names().of(this, this::adopt).withChosen(named, from, filter, accepts);
   }
 
   @Override

@@ -1,9 +1,12 @@
 package dev.lockstep.tlc.engine.internal.names;
 
+import dev.lockstep.tlc.ActionExplanation;
+import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecOutline;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Call;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Exists;
@@ -16,7 +19,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
 import tlc2.util.Context;
@@ -56,7 +60,7 @@ public final class SpecActionNames implements ActionNames {
    *
    * @param converter converts a source and a target to a target in that spec's representation
    */
-  public ActionNames of(Spec other, BinaryOperator<SpecState> converter) {
+  public SpecActionNames of(Spec other, BinaryOperator<SpecState> converter) {
     return new SpecActionNames(other, labelling, converter);
   }
 
@@ -77,6 +81,37 @@ public final class SpecActionNames implements ActionNames {
   @Override
   public boolean isSecondary(String name) {
     return membership.actions().containsKey(name) && !spec.next().parameters().containsKey(name);
+  }
+
+  @Override
+  public List<String> choices(String action) {
+    return membership.choiceViews.choicesOf(action);
+  }
+
+  /** Adds the steps that a filter selects by the values of an action's choices. */
+  public List<SpecStep> withChosen(
+      List<SpecStep> others, SpecState state, ActionFilter filter, Predicate<SpecState> accepts)
+      throws SpecException {
+    List<SpecStep> all = others;
+    for (Labelling chosen : membership.choiceViews.of(filter)) {
+      Spec view = new LabelledSpec(reference, chosen, adopt);
+      all =
+          Stream.concat(all.stream(), view.successors(state, filter, accepts).stream())
+              .distinct()
+              .toList();
+    }
+    return all;
+  }
+
+  /** Adds the explanations of the calls that a filter selects by the values of their choices. */
+  public List<ActionExplanation> withChosen(
+      List<ActionExplanation> others, SpecState state, ActionFilter filter) throws SpecException {
+    List<ActionExplanation> all = others;
+    for (Labelling chosen : membership.choiceViews.of(filter)) {
+      Spec view = new LabelledSpec(reference, chosen, adopt);
+      all = Stream.concat(all.stream(), view.explain(state, filter).stream()).distinct().toList();
+    }
+    return all;
   }
 
   @Override
@@ -166,7 +201,7 @@ public final class SpecActionNames implements ActionNames {
                         name,
                         entry.parameters,
                         List.copyOf(entry.enclosed),
-                        choices(entry),
+                        membership.choices(entry),
                         hasOwnSteps(entry),
                         labelling.labels.contains(name),
                         labelling.releasedLabels.contains(name),
@@ -209,18 +244,6 @@ public final class SpecActionNames implements ActionNames {
       contexts = inner;
     }
     return contexts;
-  }
-
-  private List<String> choices(OperatorScan.Entry entry) {
-    OperatorScan.Contents contents =
-        entry.body == null ? null : membership.scan.contents(entry.body);
-    if (contents == null) {
-      return List.of();
-    }
-    Set<String> choices = new LinkedHashSet<>(entry.ownChoices);
-    choices.retainAll(contents.choices());
-    choices.addAll(contents.choices());
-    return List.copyOf(choices);
   }
 
   private boolean hasOwnSteps(OperatorScan.Entry entry) {

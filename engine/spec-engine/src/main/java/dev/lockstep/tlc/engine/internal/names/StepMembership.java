@@ -51,6 +51,7 @@ public final class StepMembership {
   final Shapes shapes;
   final OperatorScan scan;
   final ActionExplainer explainer;
+  final ChoiceViews choiceViews;
 
   /** The relation in which a filter can select every operator. */
   final NextRelation complete;
@@ -95,6 +96,18 @@ public final class StepMembership {
         rest == null ? List.of() : rest.names().stream().mapToObj(scan.names()::get).toList();
     actions.putAll(next.parameters());
     hiddenNames.forEach(name -> actions.putIfAbsent(name, parameters(name)));
+    this.choiceViews = new ChoiceViews(this);
+  }
+
+  List<String> choices(OperatorScan.Entry entry) {
+    OperatorScan.Contents contents = entry.body == null ? null : scan.contents(entry.body);
+    if (contents == null) {
+      return List.of();
+    }
+    Set<String> choices = new LinkedHashSet<>(entry.ownChoices);
+    choices.retainAll(contents.choices());
+    choices.addAll(contents.choices());
+    return List.copyOf(choices);
   }
 
   List<String> parameters(String name) {
