@@ -39,8 +39,8 @@ public @interface Action {
 
   /**
    * Returns the names of the action's parameters or choices that the method returns instead of
-   * receiving. By default these are the last ones. Several are returned as a record with these
-   * names.
+   * receiving. By default these are the last parameters, and no choices. Several are returned as a
+   * record with these names.
    */
   String[] returns() default {};
 

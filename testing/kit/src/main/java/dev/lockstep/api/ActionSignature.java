@@ -55,18 +55,23 @@ final class ActionSignature {
         !outputs.isEmpty() || !returnsValue,
         "its result would not be compared, because "
             + inSpec()
-            + (action.choices().isEmpty()
-                ? "; add one for the result"
-                : "; name the one that it returns with @Action(returns = ...)")
-            + ", or return void or boolean");
+            + "; add one for the result, or return void or boolean"
+            + without(action.choices(), choices).stream()
+                .findFirst()
+                .map(
+                    choice ->
+                        ". If the result is the choice %s, declare @%s(returns = \"%1$s\")"
+                            .formatted(choice, declared.isQuery() ? "Query" : "Action"))
+                .orElse(""));
     Design.require(
         names.equals(expected) || !names.containsAll(expected),
         "its parameters are in another order: " + inSpec());
   }
 
   /**
-   * Returns the values that the method lacks parameters for. A method with as many parameters as
-   * its action may receive a choice and return an argument, or the reverse. Only names can tell.
+   * Returns the arguments that the method lacks parameters for. A choice is never among them,
+   * because the result may as well be a count or a state. A method with as many parameters as its
+   * action may receive a choice and return an argument, or the reverse. Only names can tell.
    */
   private List<String> defaultOutputs(List<String> listed, boolean returnsValue) {
     List<String> parameters = action.parameters();
@@ -80,12 +85,7 @@ final class ActionSignature {
         return List.of();
       }
     }
-    if (own < parameters.size()) {
-      return parameters.subList(own, parameters.size());
-    }
-    return returnsValue
-        ? without(action.choices(), listed.isEmpty() ? received(own, action.choices()) : listed)
-        : List.of();
+    return parameters.subList(Math.min(own, parameters.size()), parameters.size());
   }
 
   /** Returns the choices for the method's parameters from an index on, by name or else in order. */

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -318,13 +319,30 @@ public final class Drive {
                       result.verdict() != Verdict.HOLDS, gap.text() + ". " + DriverClass.ADVICE);
                 }
               }
-              return result;
+              return mustCompare ? withUncalled(result, driver.uncalledMethods()) : result;
             }
           } catch (DriverException e) {
             throw new IllegalArgumentException(
                 (e.getMessage() + "\n  " + e.hint()).strip(), e.getCause());
           }
         });
+  }
+
+  /**
+   * Names the methods that were not called. This is no warning, because every step has a method,
+   * and a class often has helpers with the names of the spec's helpers.
+   */
+  private static Result withUncalled(Result result, Set<String> methods) {
+    if (methods.isEmpty() || result.verdict() != Verdict.HOLDS) {
+      return result;
+    }
+    String note =
+        ("note: Lockstep did not call these methods, because other methods or declarations cover"
+                + " the steps of their actions: %s. To choose the methods yourself, use @Action.")
+            .formatted(String.join(", ", methods));
+    // A passing test need not show its result.
+    System.out.println(note);
+    return result.withNote(note);
   }
 
   private TypedDriver driver(BoundedModel model, Settings settings) {

@@ -39,6 +39,9 @@ final class DriverClass {
   final List<Field> callsFields = new ArrayList<>();
   final boolean byName;
 
+  /** The methods that are named after an operator, but that take no steps. */
+  final Set<String> uncalled = new TreeSet<>();
+
   private final Class<?> type;
   private final Spec spec;
   private final ObservedValues values;
@@ -78,8 +81,8 @@ final class DriverClass {
                         .sorted(Comparator.comparing(member -> ((Member) member).isSynthetic())))
             .toList();
     byName = members.stream().noneMatch(DriverClass::isAnnotated);
-    Set<String> selected =
-        byName ? tree.select(namedActions(members), exempt, unsupported) : Set.of();
+    Map<String, List<Method>> named = byName ? namedActions(members) : Map.of();
+    Set<String> selected = byName ? select(named, exempt, unsupported) : Set.of();
     for (AccessibleObject member : members) {
       if (member instanceof Field field
           && field.getType() == Calls.class
@@ -121,6 +124,13 @@ final class DriverClass {
         problems.add("other methods take all steps of %s: remove its method".formatted(action));
       }
     }
+    named.forEach(
+        (action, methods) -> {
+          if (!unsupported.contains(action)
+              && !(claimed.contains(action) && labels.contains(action))) {
+            uncalled.add(DriverMethod.describe(methods.getFirst()));
+          }
+        });
     if (!problems.isEmpty()) {
       labels.removeIf(label -> bound.contains(label) || tree.isOptional(label));
       throw new AdapterException(describeMisfit(problems, labels));
@@ -141,15 +151,49 @@ final class DriverClass {
         + (byName ? "\n" + ADVICE : "");
   }
 
-  /** Returns the operators after which the methods of a class without annotations are named. */
-  private Set<String> namedActions(List<AccessibleObject> members) {
-    Set<String> names = new HashSet<>();
+  /** Returns the methods of a class without annotations, by the operator that has their name. */
+  private Map<String, List<Method>> namedActions(List<AccessibleObject> members) {
+    Map<String, List<Method>> named = new HashMap<>();
+    Set<List<Object>> overridden = new HashSet<>();
     for (AccessibleObject member : members) {
-      if (member instanceof Method method && mayBeAction(method) && method.trySetAccessible()) {
-        action(method.getName()).ifPresent(names::add);
+      if (member instanceof Method method
+          && !isHidden(method, overridden)
+          && mayBeAction(method)
+          && method.trySetAccessible()) {
+        action(method.getName())
+            .ifPresent(name -> named.computeIfAbsent(name, key -> new ArrayList<>()).add(method));
       }
     }
-    return names;
+    return named;
+  }
+
+  /** Selects the actions of a class without annotations. */
+  private Set<String> select(
+      Map<String, List<Method>> named, Set<String> exempt, Set<String> unsupported) {
+    Set<String> selected = tree.select(named.keySet(), exempt, unsupported);
+    // The class is complete without a wrapper, so a method that does not fit one is no error.
+    Set<String> candidates = new TreeSet<>();
+    named.forEach(
+        (action, methods) -> {
+          if (!selected.contains(action)
+              && !unsupported.contains(action)
+              && methods.size() == 1
+              && fits(methods.getFirst(), action)) {
+            candidates.add(action);
+          }
+        });
+    return tree.withWrappers(selected, candidates);
+  }
+
+  private boolean fits(Method method, String action) {
+    try {
+      var unused =
+          new ActionBinding(
+              type, method, ActionBinding.Declaration.DEFAULT, tree.get(action), values);
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   private static boolean mayBeAction(Method method) {

@@ -129,6 +129,11 @@ final class TypedDriver implements Driver, TypedSteps {
         : spec.state(state).get(name);
   }
 
+  /** Returns the methods that are named after an operator of the spec, but that take no steps. */
+  Set<String> uncalledMethods() {
+    return members == null ? Set.of() : members.uncalled;
+  }
+
   boolean bindsByName() {
     return members != null && members.byName;
   }

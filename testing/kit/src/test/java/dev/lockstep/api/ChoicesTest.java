@@ -59,13 +59,26 @@ class ChoicesTest {
   @Test
   void a_method_that_returns_its_choice_causes_no_warning() {
     class Choosing extends Inbox {
-      @Action(onlyIfAllowed = true)
+      @Action(returns = "v", onlyIfAllowed = true)
       int deliver() {
         newest = pending.removeFirst();
         return newest;
       }
     }
     INBOX.strict().drive(Choosing::new).assertHolds();
+  }
+
+  @Test
+  void a_result_is_no_choice_unless_the_driver_says_so() {
+    class Counting extends Inbox {
+      @Action
+      int deliver() {
+        newest = pending.removeFirst();
+        return pending.size();
+      }
+    }
+    assertThatThrownBy(() -> INBOX.drive(Counting::new))
+        .hasMessageContainingAll("its result would not be compared", "@Action(returns = \"v\")");
   }
 
   private static class Board {

@@ -94,6 +94,9 @@ class AdapterActionsTest {
           .hasMessageContaining("did you mean Fill?");
       assertThatThrownBy(() -> run(tank, "level", ",\"actions\":{\"Fill\":[\"x\"]}", FILL))
           .hasMessageContaining("Fill does not choose x");
+      String both = ",\"actions\":{\"Fill\":[],\"Empty\":[],\"Spill\":[],\"Drain\":[]}";
+      assertThatThrownBy(() -> run(tank, "level", both, FILL))
+          .hasMessageContaining("its other actions take all steps of Empty");
     }
   }
 

@@ -186,6 +186,39 @@ public final class ActionTree {
     return selected;
   }
 
+  /**
+   * Returns the selected actions together with their <i>wrappers</i>. A wrapper, such as {@code
+   * Reset == Set(0)}, applies only actions that the next-state relation also reaches in another
+   * way. An action is dropped if its wrappers take all of its steps.
+   *
+   * @param candidates the operators that have a suitable method
+   */
+  public Set<String> withWrappers(Set<String> selected, Set<String> candidates) {
+    Set<String> all = new TreeSet<>(selected);
+    Set<String> outside = reachedOutside(Set.of(), selected);
+    for (String name : candidates) {
+      if (!outside.contains(name) || name.equals(root()) || get(name).isReleasedLabel()) {
+        continue;
+      }
+      Set<String> inner = below(name, each -> !selected.contains(each));
+      inner.retainAll(selected);
+      if (!inner.isEmpty() && reachedOutside(Set.of(name), selected).containsAll(inner)) {
+        all.add(name);
+      }
+    }
+    Set<String> wrappers = new HashSet<>(all);
+    wrappers.removeAll(selected);
+    all.retainAll(reachedOutside(wrappers, Set.of()));
+    return all;
+  }
+
+  /** Returns the operators that are reached without entering a wrapper or an action's helpers. */
+  private Set<String> reachedOutside(Set<String> wrappers, Set<String> actions) {
+    return below(
+        root(),
+        name -> name.equals(root()) || !(wrappers.contains(name) || actions.contains(name)));
+  }
+
   /** A traversal of the tree that collects the selected operators. */
   private final class Selection {
     private final Set<String> methods;

@@ -123,6 +123,17 @@ public final class Binding {
     Set<String> bound = new TreeSet<>(declared.keySet());
     bound.addAll(exempt);
     Map<String, List<String>> actions = ActionTree.withoutChoices(tree.labels(bound));
+    for (String name : new TreeSet<>(declared.keySet())) {
+      // The class of a typed driver has been checked already.
+      if (code.typed().isEmpty()
+          && !actions.containsKey(name)
+          && !exempt.contains(name)
+          && !tree.isOptional(name)) {
+        throw new DriverException(
+            "the adapter lists %s, but its other actions take all steps of %1$s".formatted(name),
+            "Remove either %s or those actions from the list.".formatted(name));
+      }
+    }
     SortedSet<String> unbound = new TreeSet<>(actions.keySet());
     unbound.removeAll(bound);
     actions.putAll(ActionTree.withoutChoices(exempt));

@@ -118,8 +118,8 @@ public final class UntoldChoices {
     return "some steps of %s were never taken, because the code is not told its choice of %s. "
             .formatted(action, names)
         + (code.typed().isPresent()
-            ? ("Give the method a parameter for %s. If the code is meant to choose, return the"
-                    + " choice, or add \"_\" to the choices of its @Action")
+            ? ("Give the method a parameter for %s. If the code is meant to choose, name the choice"
+                   + " in @Action(returns = ...), or add \"_\" to the choices of its @Action")
                 .formatted(names)
             : ("Put \"%s\": [%s] among the adapter's actions to receive further arguments. If the"
                     + " code is meant to choose, list \"_\" instead")

@@ -81,6 +81,9 @@ final class Labelling {
   /** The calls whose steps all have the call itself as their label, or another call on a path. */
   final Set<Node> labelCalls = TlcNodes.newIdentitySet();
 
+  /** The given names that the relation reaches without passing a given name that may wrap them. */
+  private final Set<String> standalone = new HashSet<>();
+
   private final IdentityHashMap<Leaf, Plan> byLeaf = new IdentityHashMap<>();
 
   /**
@@ -103,6 +106,7 @@ final class Labelling {
       collect(next.root(), next.rootContext(), new ArrayList<>(), unlabelled);
     }
     unlabelled.forEach(plan -> releasedLabels.add(plan.stops().get(released(plan)).name()));
+    unlabelled.forEach(this::addStandalone);
     StaticEffects forms = new StaticEffects(membership, /* usesConstants= */ false);
     for (Plan found : unlabelled) {
       Plan plan = label(found);
@@ -173,6 +177,39 @@ final class Labelling {
     return index;
   }
 
+  private void addStandalone(Plan plan) {
+    for (Stop stop : plan.stops()) {
+      if (given.containsKey(stop.name())) {
+        standalone.add(stop.name());
+      }
+      if (mayWrap(stop)) {
+        return;
+      }
+    }
+  }
+
+  /**
+   * Returns whether a call may take the steps of the actions that it applies. A released label does
+   * not, because existing drivers expect it to stand only for its other branches.
+   */
+  private boolean mayWrap(Stop stop) {
+    return stop.node() != null
+        && given.containsKey(stop.name())
+        && !stop.name().equals(membership.complete.rootName())
+        && !releasedLabels.contains(stop.name());
+  }
+
+  /** Returns the index of the stop that takes the steps of a given name, which may be its own. */
+  private int wrapperOf(Plan plan, int inner) {
+    int index = inner;
+    for (int i = inner - 1; i > 0 && standalone.contains(plan.stops().get(index).name()); i--) {
+      if (mayWrap(plan.stops().get(i))) {
+        index = i;
+      }
+    }
+    return index;
+  }
+
   private Plan label(Plan plan) {
     Stop released = plan.stops().get(released(plan));
     Predicate<Stop> isGiven = stop -> given.containsKey(stop.name());
@@ -184,6 +221,7 @@ final class Labelling {
     if (index < 0) {
       index = isGiven.test(released) ? released(plan) : innermost(plan, isGiven);
     }
+    index = wrapperOf(plan, index);
     BitSet inside = new BitSet();
     for (int number : plan.leaf().names().stream().toArray()) {
       String name = membership.complete.nameOf(number);
