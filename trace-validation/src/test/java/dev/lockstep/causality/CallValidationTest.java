@@ -134,6 +134,30 @@ class CallValidationTest {
     assertThat(warnsOfTies(found)).isEqualTo(warns);
   }
 
+  /** Each case lists calls of one thread in the order of the lines: action, value, start, end. */
+  @ParameterizedTest
+  @CsvSource({
+    "Get 0 6 7; Put 5 5 6, VIOLATED, false",
+    "Get 5 6 7; Put 5 5 6, HOLDS, false",
+    "Get 0 6 7; Put 5 6 6, VIOLATED, false",
+    "Get 0 6 6; Put 5 5 6, VIOLATED, false",
+    "Get 5 6 6; Put 5 6 6; Get 0 1 2, HOLDS, true",
+    "Get 0 6 7; Put 5 5 6; Get 0 1 3; Get 0 0 2, HOLDS, true"
+  })
+  void the_times_and_not_the_lines_show_whether_a_thread_makes_one_call_at_a_time(
+      String calls, Verdict verdict, boolean warns) throws Exception {
+    String line = "{'action':'%s','args':[1,%s],'thread':'a','from':%s,'to':%s}".replace('\'', '"');
+    List<String> lines = new ArrayList<>();
+    for (String call : calls.split("; ", -1)) {
+      lines.add(line.formatted((Object[]) call.split(" ", -1)));
+    }
+
+    Validation found = validate(lines, true, SearchOptions.DEFAULT);
+
+    assertThat(found.verdict()).isEqualTo(verdict);
+    assertThat(warnsOfTies(found)).isEqualTo(warns);
+  }
+
   private static boolean warnsOfTies(Validation found) {
     return found.warnings().stream().anyMatch(text -> text.contains("equal times overlap"));
   }

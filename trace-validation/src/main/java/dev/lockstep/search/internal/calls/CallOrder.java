@@ -16,7 +16,6 @@ import dev.lockstep.trace.internal.reader.ReaderState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,10 +53,7 @@ public final class CallOrder implements AutoCloseable {
   private final EventSpool spool = new EventSpool();
 
   /** The calls that have been read, but before which an unread call may still start. */
-  private final Queue<StoredCall> unsorted =
-      new PriorityQueue<>(
-          Comparator.<StoredCall, Moment>comparing(call -> call.start)
-              .thenComparing(StoredCall.BY_END));
+  private final Queue<StoredCall> unsorted = new PriorityQueue<>(StoredCall.BY_START);
 
   private final Map<TraceEvent, Integer> kinds = new HashMap<>();
   private final Map<String, NodeCalls> nodes = new HashMap<>();
@@ -162,12 +158,12 @@ public final class CallOrder implements AutoCloseable {
   private List<StoredCall> withoutSuccessors(
       List<StoredCall> started, Moment deadline, long level) {
     List<StoredCall> ready = new ArrayList<>();
-    Set<NodeCalls> busy = new HashSet<>();
+    Map<NodeCalls, StoredCall> endingByNode = new HashMap<>();
     StoredCall ending = null;
     for (StoredCall call : started) {
       if (ending == null || call.start.isBefore(deadline)) {
         ready.add(call);
-      } else if (!call.hasEnd() || !busy.contains(call.node)) {
+      } else if (!waitsForItsNode(call, endingByNode)) {
         if (level > furthestTieLevel) {
           furthestTieLevel = level;
           furthestTie = new Tie(ending.origin, call.origin);
@@ -178,12 +174,20 @@ public final class CallOrder implements AutoCloseable {
       }
       if (call.end.equals(deadline)) {
         ending = ending == null ? call : ending;
-        if (call.node != null && call.node.isSequential()) {
-          busy.add(call.node);
+        if (call.node != null) {
+          endingByNode.putIfAbsent(call.node, call);
         }
       }
     }
     return ready;
+  }
+
+  private static boolean waitsForItsNode(StoredCall call, Map<NodeCalls, StoredCall> endingByNode) {
+    if (!call.hasEnd() || call.node == null) {
+      return false;
+    }
+    StoredCall earlier = endingByNode.get(call.node);
+    return earlier != null && call.node.orders(earlier, call);
   }
 
   /** Returns the event for the element {@code index} of a result of {@link #next}. */

@@ -18,6 +18,10 @@ public final class StoredCall {
       Comparator.<StoredCall, Moment>comparing(call -> call.end)
           .thenComparingLong(call -> call.number);
 
+  /** The order of the starts, and then that of the ends. */
+  static final Comparator<StoredCall> BY_START =
+      Comparator.<StoredCall, Moment>comparing(call -> call.start).thenComparing(BY_END);
+
   /** The position among the calls, in the order in which they were read. */
   final long number;
 
