@@ -24,7 +24,7 @@ class OtherTypesTest {
       TestSpec.runSpecs(
           """
           ---- MODULE Vote ----
-          EXTENDS Naturals, TLC
+          EXTENDS Naturals, Sequences, TLC
           CONSTANT Nil
           VARIABLES role, voted, ballot, granted, peers, msgs, acks, term, leader
           Node == {"n1", "n2"}
@@ -36,6 +36,11 @@ class OtherTypesTest {
                       /\\ msgs' = msgs \\cup {[type |-> "ask", lastTerm |-> 1, ballot |-> ballot']}
                       /\\ acks' = [m \\in Node |-> "due"] /\\ leader' = [id |-> n]
           Grant == voted' = 1 /\\ UNCHANGED <<role, ballot, granted, peers, msgs, acks, term, leader>>
+          Marks == [i \\in 1..term |-> 1]
+          Copy == [i \\in DOMAIN Marks |-> Marks[i]]
+          RECURSIVE Repeat(_)
+          Repeat(k) == IF k = 0 THEN <<>> ELSE Append(Repeat(k - 1), 1)
+          Ones == Repeat(term)
           Next == Grant \\/ \\E n \\in Node : Stand(n)
           ====
           """,
@@ -97,7 +102,15 @@ class OtherTypesTest {
           'granted/0':true              | 'granted/n2':true
           'peers':{'n1':true}           | 'peers':[]
           'peers':[0]                   | 'peers':['n2']
-          'peers':1                     | 'peers':'n2'
+          'peers':1                     | 'peers':['n1','n2']
+          'peers':'n2'                  | 'peers':'[n2]'
+          'peers':'none'                | 'peers':null
+          'ballot':2                    | 'ballot':[2,'n1']
+          'term':[2]                    | 'term':2
+          'Marks/0':1                   | 'Marks/1':2
+          'Marks':{'0':1}               | 'Marks/2':1
+          'Copy/0':1                    | 'Copy/1':2
+          'Ones/0':1                    | 'Ones/1':2
           'leader':'n1'                 | 'leader':null
           'leader':{'id':'n1','at':7}   | 'leader':{'id':'n2','at':7}
           'acks':{}                     | 'acks':{'n1':'late'}

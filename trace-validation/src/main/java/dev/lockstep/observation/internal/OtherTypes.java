@@ -1,6 +1,5 @@
 package dev.lockstep.observation.internal;
 
-import dev.lockstep.observation.internal.shape.Shape.Trait;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -39,12 +38,37 @@ final class OtherTypes {
           ? !history.mayBe(logged::matches)
           : !mayHaveType(logged, history) && history.mayBe(OtherTypes::showsType);
     }
+    if (hasOtherNesting(logged, value) && !mayHaveNesting(logged, history)) {
+      return true;
+    }
     // A spec that spells out a name does not also encode it as a number, even if the name is rare.
     return !haveOneType(logged, value)
         && !(logged instanceof LoggedValue.Text name
             && !ValueParts.isCompound(value)
             && sample.strings().contains(name.value()))
         && !mayHaveType(logged, history);
+  }
+
+  /**
+   * Returns whether one value is a single one and the other a collection. The single value may then
+   * be the only element, but also a size, a maximum or a summary.
+   */
+  private static boolean hasOtherNesting(LoggedValue logged, TlaValue value) {
+    return switch (logged) {
+      case LoggedValue.Nothing ignored -> false;
+      case LoggedValue.Items ignored -> !ValueParts.isCompound(value);
+      case LoggedValue.Fields ignored -> !ValueParts.isCompound(value);
+      case LoggedValue.Text(String text) when PRINTED.matcher(text).find() -> false;
+      default -> ValueParts.isCompound(value);
+    };
+  }
+
+  private static boolean mayHaveNesting(LoggedValue logged, PartHistory history) {
+    return history.mayBe(
+        one ->
+            ValueParts.isNone(one)
+                ? isSentinel(logged)
+                : !hasOtherNesting(logged, one) && haveOneType(logged, one));
   }
 
   private static boolean mayHaveType(LoggedValue logged, PartHistory history) {
@@ -71,7 +95,7 @@ final class OtherTypes {
   static boolean countsFromZero(String key, TlaValue function, PartHistory history) {
     return key.equals("0")
         && function instanceof TlaValue.SequenceOf
-        && (history.shape().get().has(Trait.SEQUENCE) || history.keepsDomainOf(function))
+        && (history.isSequence() || history.keepsDomainOf(function))
         && !history.mayHaveKey(key);
   }
 

@@ -125,6 +125,19 @@ record PartHistory(
         && (shape.get().has(Trait.RECORD) || !shape.get().has(Trait.MAP));
   }
 
+  /**
+   * Returns whether the keys are positions. If the text does not show how the value is built, as
+   * with a recursive definition, the sample decides.
+   */
+  boolean isSequence() {
+    return shape.get().has(Trait.SEQUENCE)
+        || (!shape.get().has(Trait.MAP)
+            && sampled
+                .get()
+                .filter(ValueParts::isFunction)
+                .allMatch(TlaValue.SequenceOf.class::isInstance));
+  }
+
   /** Returns whether a sampled value has exactly these keys. */
   boolean hasDomain(Set<String> keys) {
     return sampled

@@ -151,7 +151,24 @@ final class ExpressionShapes {
     } else {
       function = Shape.map(domain.part(ELEMENT), of(binder.body(), inside(binder, scope)));
     }
+    if (sets.size() == 1 && arePositions(binder.bounds().getFirst().set(), scope)) {
+      function = function.with(Trait.SEQUENCE);
+    }
     return domain.has(Trait.SMALLER_DOMAIN) ? function.with(Trait.LOSES_KEYS) : function;
+  }
+
+  /** Returns whether a set is an interval from 1, or the domain of a sequence. */
+  private boolean arePositions(Term set, Scope scope) {
+    Argument meant = resolve(set, scope);
+    if (!(meant.term instanceof Term.Operation operation)) {
+      return false;
+    }
+    return switch (operation.operator()) {
+      case RANGE ->
+          of(operation.operands().getFirst(), meant.scope).equals(Shape.of(TlaValue.of(1)));
+      case DOMAIN -> of(operation.operands().getFirst(), meant.scope).has(Trait.SEQUENCE);
+      default -> false;
+    };
   }
 
   private Shape operation(Term.Operation operation, Scope scope) {

@@ -34,7 +34,7 @@ public record Shape(
     RECORD,
     /** By a function constructor, so its keys are data, even if they are strings. */
     MAP,
-    /** By a tuple or an operator on sequences. */
+    /** By a tuple, an operator on sequences, or a function constructor over positions. */
     SEQUENCE,
     /** From a function, by leaving out keys. */
     LOSES_KEYS,

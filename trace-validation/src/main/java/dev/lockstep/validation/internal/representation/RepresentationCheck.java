@@ -575,8 +575,10 @@ public final class RepresentationCheck {
             + ", which omits default values of the spec's "
             + Observations.cut(LoggedValue.of(there.get()))
             + " or a flag that marks an entry as present, or writes them differently; log them too,"
-            + " as with getOrDefault, or observe only the keys that are present, each as a place"
-            + " VARIABLE/KEY, in the log or in a mapping's \"variables\"";
+            + " as with getOrDefault, or add a definition to the spec that has the value as it is"
+            + " logged, and name that definition in place of the variable, in the log or in a"
+            + " mapping's \"variables\". Single values can also be observed, each as a place"
+            + " VARIABLE/KEY or VARIABLE/KEY/FIELD";
   }
 
   private static List<Change> reread(List<Change> changes, UnaryOperator<LoggedValue> reading) {
@@ -634,6 +636,10 @@ public final class RepresentationCheck {
               when logged instanceof LoggedValue.Fields fields
                   && fields.values().size() < ValueParts.entries(value).size() ->
               "map the fields that are present with the pattern \"with\"";
+          case TlaValue.SetOf ignored when logged instanceof LoggedValue.Whole ->
+              "if the log shows the number of elements, compare it with the place size(...)";
+          case TlaValue.SequenceOf ignored when logged instanceof LoggedValue.Whole ->
+              "if the log shows the number of elements, compare it with the place length(...)";
           case TlaValue.Int ignored when LooseComparison.fits(pattern, value) ->
               "add \"types\": {\"FIELD\": \"integer\"} to the mapping's layout";
           case TlaValue.Bool ignored when LooseComparison.fits(pattern, value) ->
