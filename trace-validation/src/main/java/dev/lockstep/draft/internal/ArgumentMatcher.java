@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Assigns the fields of an event to the parameters of an action, by names, types and values. */
 final class ArgumentMatcher {
@@ -129,6 +130,40 @@ final class ArgumentMatcher {
     return new Call(action, arguments, offsets, fit);
   }
 
+  /**
+   * Gives the only missing parameter of a call the only remaining field. A field that every kind of
+   * event has, such as a time, does not count. Only the spec can confirm this guess.
+   *
+   * @param used the fields that have another meaning
+   */
+  Optional<Call> withRemainingField(Call call, Set<String> used) {
+    List<Source> left =
+        remaining(call.arguments())
+            .filter(source -> !used.contains(source.path()))
+            .filter(source -> log.events.size() == 1 || !isInAllEvents(source))
+            .toList();
+    if (call.missing().size() != 1
+        || left.size() != 1
+        || !fitsType(call.missing().getFirst(), left.getFirst())) {
+      return Optional.empty();
+    }
+    Map<Parameter, Source> arguments = new LinkedHashMap<>(call.arguments());
+    arguments.put(call.missing().getFirst(), left.getFirst());
+    return Optional.of(new Call(call.action(), arguments, call.offsets(), call.fit()));
+  }
+
+  private boolean isInAllEvents(Source source) {
+    return log.events.keySet().stream().allMatch(one -> log.lines(one).share(source.path()) > 0);
+  }
+
+  /** Returns the event's own fields that may still be arguments. */
+  private Stream<Source> remaining(Map<Parameter, Source> taken) {
+    return sources.stream()
+        .filter(source -> !source.isOfRequest() && !log.isEnvelope(source.path()))
+        .filter(source -> taken.values().stream().noneMatch(t -> t.path().equals(source.path())))
+        .filter(source -> !LogShape.isId(source.path()) && !LogShape.isState(source.path()));
+  }
+
   private boolean sharesAWord(Parameter parameter, Source source) {
     return fitsType(parameter, source)
         && !source.isOfRequest()
@@ -227,17 +262,7 @@ final class ArgumentMatcher {
   }
 
   private Optional<Source> onlyOneOfType(Parameter parameter, Map<Parameter, Source> taken) {
-    List<Source> left =
-        sources.stream()
-            .filter(source -> !source.isOfRequest() && !log.isEnvelope(source.path()))
-            .filter(
-                source -> taken.values().stream().noneMatch(t -> t.path().equals(source.path())))
-            .filter(
-                source ->
-                    fitsType(parameter, source)
-                        && !LogShape.isId(source.path())
-                        && !LogShape.isState(source.path()))
-            .toList();
+    List<Source> left = remaining(taken).filter(source -> fitsType(parameter, source)).toList();
     return left.size() == 1 && parameter.type() != ValueType.UNKNOWN
         ? Optional.of(left.getFirst())
         : Optional.empty();

@@ -13,12 +13,14 @@ import dev.lockstep.evidence.CorruptionReport;
 import dev.lockstep.formats.internal.Headers;
 import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.mapping.Mapping;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.ExtendedModules;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceReader;
@@ -31,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,17 +97,20 @@ public final class Drafter {
     readText();
     SpecSource source = source();
     SpecShape shape;
+    Sample sample;
     Map<String, TlaValue> initial = new TreeMap<>();
+    Map<String, TlaValue> defined = new TreeMap<>();
     List<String> constants;
     try (Spec spec = Spec.load(source)) {
       shape = new SpecShape(spec, source, specs.files().isEmpty());
       constants = new ArrayList<>(spec.rootConstants());
+      tagging = findTagging(shape.actions());
+      sample = sample(text, tagging, lineNumbers);
       for (SpecState state : spec.initialStates().stream().limit(1).toList()) {
         spec.variables().forEach(name -> initial.put(name, state.get(name)));
+        defined.putAll(namesakes(spec, state, sample));
       }
     }
-    tagging = findTagging(shape.actions());
-    Sample sample = sample(text, tagging, lineNumbers);
     Optional<String> name =
         tagging.map(Tagging::nameField).or(() -> LogShape.nameField(sample, shape.actions()));
     if (name.isEmpty()) {
@@ -129,7 +135,7 @@ public final class Drafter {
     members.ifPresent(constants::remove);
     List<String> remarks = new ArrayList<>();
 
-    VariableMatcher state = new VariableMatcher(initial, shape.valueNames());
+    VariableMatcher state = new VariableMatcher(initial, defined, shape.valueNames());
     Predicate<String> types = isJson() ? quoted::contains : path -> true;
     ObjectNode mapping =
         tagged(new Draft(log, rules, List.of(), types).build(members, state, remarks));
@@ -138,6 +144,7 @@ public final class Drafter {
       remarks.add("NOT MATCHED: " + String.join(", ", constants) + ", which --constants can give");
       mapping = tagged(new Draft(log, rules, List.of(), types).build(members, state, remarks));
     }
+    List<Shift> chosen = List.of();
     for (Shift shift : trial.stop().isPresent() ? shifts(rules, trial.line()) : List.<Shift>of()) {
       ObjectNode shifted =
           tagged(new Draft(log, rules, List.of(shift), types).build(members, state, remarks));
@@ -145,7 +152,24 @@ public final class Drafter {
       if (other.holds()) {
         mapping = shifted;
         trial = other;
+        chosen = List.of(shift);
         break;
+      }
+    }
+    for (String event : trial.holds() ? log.events.keySet() : Set.<String>of()) {
+      Optional<Rule> rule =
+          withRemainingField(log, event, rules.getOrDefault(event, List.of()), mapping);
+      if (rule.isPresent()) {
+        Map<String, List<Rule>> more = new LinkedHashMap<>(rules);
+        more.put(event, List.of(rule.get()));
+        ObjectNode fuller =
+            tagged(new Draft(log, more, chosen, types).build(members, state, remarks));
+        Trial other = validate(fuller);
+        if (other.holds()) {
+          rules.putAll(more);
+          mapping = fuller;
+          trial = other;
+        }
       }
     }
     List<DraftSearch.Event> events = trialEvents(sample, log);
@@ -153,6 +177,38 @@ public final class Drafter {
         new DraftSearch(log, shape, events, this::validate),
         new DraftSearch.Tried(mapping, trial, 0),
         events.size());
+  }
+
+  /** Returns the values of the definitions that depend on the state and are named like a field. */
+  private static Map<String, TlaValue> namesakes(Spec spec, SpecState state, Sample sample) {
+    List<List<String>> fields =
+        sample.paths().stream().map(Sample::leaf).map(Words::split).toList();
+    DefinedPlaces places = new DefinedPlaces(spec);
+    Map<String, TlaValue> values = new TreeMap<>();
+    for (String name : places.stateFunctions()) {
+      if (fields.contains(Words.split(name))
+          && !places.hasParameters(name)
+          && !places.variablesOf(name).isEmpty()) {
+        values.put(name, state.get(name));
+      }
+    }
+    values.values().removeIf(value -> Application.whyUndefined(value).isPresent());
+    return values;
+  }
+
+  /** Returns an event's only rule with a further argument, if a field remains for it. */
+  private static Optional<Rule> withRemainingField(
+      LogShape log, String event, List<Rule> rules, JsonNode mapping) {
+    if (rules.size() != 1) {
+      return Optional.empty();
+    }
+    Rule rule = rules.getFirst();
+    Set<String> used = new HashSet<>();
+    mapping.path("layout").path("state").forEach(path -> used.add(path.asText()));
+    rule.when().keySet().forEach(source -> used.add(source.path()));
+    return rule.call()
+        .flatMap(call -> new ArgumentMatcher(log, event).withRemainingField(call, used))
+        .map(call -> new Rule(rule.when(), Optional.of(call)));
   }
 
   private List<DraftSearch.Event> trialEvents(Sample sample, LogShape log) {

@@ -16,12 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Matches the fields that are not arguments with the variables of the spec, by name and type.
+ * Matches the fields that are not arguments with the variables and definitions of the spec, by name
+ * and type.
  *
  * @param initial the value of each variable in an initial state
+ * @param defined the value of each definition without parameters in that state
  * @param valueNames the strings and the model values of the spec
  */
-record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
+record VariableMatcher(
+    Map<String, TlaValue> initial, Map<String, TlaValue> defined, Set<String> valueNames) {
 
   private static final double MIN_SIMILARITY = 0.69;
   private static final double MIN_SIMILARITY_IN_STATE = 0.6;
@@ -62,8 +65,11 @@ record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
         continue;
       }
       String name = Sample.leaf(path);
-      Optional<String> variable = LogShape.best(initial.keySet(), one -> score(one, path, log));
-      TlaValue start = variable.map(initial::get).orElse(null);
+      Optional<String> variable =
+          definition(path, log)
+              .or(() -> LogShape.best(initial.keySet(), one -> score(one, path, log)));
+      TlaValue start =
+          variable.map(one -> initial.getOrDefault(one, defined.get(one))).orElse(null);
       Optional<String> place =
           start == null ? Optional.empty() : place(variable.orElseThrow(), start, log, path);
       if (start != null
@@ -89,6 +95,22 @@ record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
       }
     }
     return matched;
+  }
+
+  /**
+   * Returns the definition that has the name and the type of a field, unless a variable has that
+   * name too. A similar name is not enough, because a spec has many definitions.
+   */
+  private Optional<String> definition(String path, LogShape log) {
+    List<String> words = Words.split(Sample.leaf(path));
+    if (initial.keySet().stream().map(Words::split).anyMatch(words::equals)) {
+      return Optional.empty();
+    }
+    return defined.entrySet().stream()
+        .filter(one -> Words.split(one.getKey()).equals(words))
+        .filter(one -> place(one.getKey(), one.getValue(), log, path).isPresent())
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   private static Optional<String> place(String place, TlaValue value, LogShape log, String path) {
@@ -167,7 +189,12 @@ record VariableMatcher(Map<String, TlaValue> initial, Set<String> valueNames) {
     Set<String> words = Words.of(Sample.leaf(path));
     if (place.get().contains("(")) {
       // The projection already accounts for a word such as "count" in the name of the field.
-      words.removeIf(word -> COUNTS.contains(word) && !Words.of(variable).contains(word));
+      // It is removed first, so that a filler word such as "log" stays if it is the whole rest.
+      Set<String> counts = new HashSet<>(COUNTS);
+      counts.removeAll(Words.of(variable));
+      List<String> rest = Words.split(Sample.leaf(path));
+      rest.removeIf(word -> counts.containsAll(Words.of(word)));
+      words = Words.of(String.join(" ", rest));
     }
     double byName =
         Words.similarity(words, Words.of(variable))

@@ -114,6 +114,40 @@ class DraftCommandTest {
   }
 
   @Test
+  void finds_a_length_a_definition_and_a_remaining_argument_that_the_spec_confirms()
+      throws IOException {
+    write("Till.cfg", "INIT Init\nNEXT Next\n");
+    String spec =
+        write(
+            "Till.tla",
+            """
+            ---- MODULE Till ----
+            EXTENDS Naturals, Sequences
+            VARIABLE log
+            Init == log = <<>>
+            Sell(k) == log' = Append(log, k)
+            Gift(g) == log' = Append(log, 0)
+            Next == \\E k \\in 1..3 : Sell(k) \\/ Gift(k)
+            CashTaken == IF log = <<>> THEN 0 ELSE log[1]
+            ====
+            """);
+    String log =
+        """
+        {'ts':1,'event':'Sell','price':2,'logLen':1,'cash_taken':2}
+        {'ts':2,'event':'Gift','weight':70,'logLen':2,'cash_taken':2}
+        {'ts':3,'event':'Sell','price':3,'logLen':3,'cash_taken':2}
+        """;
+
+    CommandRun.of(
+            "draft", "--spec", spec, write("log", log.replace('\'', '"')), "--out", "" + draft())
+        .assertSucceeded()
+        .contains("logLen is length(log)", "cash_taken is CashTaken", "the first 3 events")
+        .contains("NOT MATCHED: the argument g")
+        .doesNotContain("DROPPED");
+    assertThat(draft()).content().contains("\"k\": \"price\"");
+  }
+
+  @Test
   void the_layout_of_the_file_does_not_change_the_draft() throws IOException {
     String plain = "{'event':'take_job','who':'w1','number':1}\n".replace('\'', '"');
     String second = plain.replace('1', '2');
