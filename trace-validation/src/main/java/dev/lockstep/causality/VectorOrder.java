@@ -46,6 +46,7 @@ final class VectorOrder implements HappensBefore {
   private final List<Map<String, NodeEvents>> tracks = new ArrayList<>();
   private final List<SortedMap<Integer, int[]>> needs = new ArrayList<>();
   private final Map<String, Dependency> dependencies = new HashMap<>();
+  private boolean hasSeenClock;
 
   VectorOrder(LogBuffers logs) {
     this.logs = logs;
@@ -76,10 +77,14 @@ final class VectorOrder implements HappensBefore {
       throw logs.malformed(
           log,
           event,
-          "this event has no vector clock, but others have, so its order relative to them is not"
-              + " known; log \"vector\" with every event, or validate with --order messages,"
-              + " lamport or logs");
+          (hasSeenClock
+                  ? "this event has no vector clock, but others have, so its order relative to them"
+                      + " is not known"
+                  : "this event has no vector clock, but the order by vector clocks needs one")
+              + "; log \"vector\" with every event, or validate with --order messages, lamport or"
+              + " logs");
     }
+    hasSeenClock = true;
     if (event.node().isEmpty()) {
       throw logs.malformed(
           log,

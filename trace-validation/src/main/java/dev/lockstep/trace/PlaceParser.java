@@ -68,12 +68,26 @@ final class PlaceParser {
                       new IllegalArgumentException(
                           "there is no projection "
                               + Nearest.shortened(word)
-                              + Nearest.hint(word, Projection.words()))));
+                              + Nearest.hint(word, Projection.words())
+                              + asDefinition(word))));
       if (open.size() > MAX_PROJECTIONS) {
         throw new IllegalArgumentException("more than " + MAX_PROJECTIONS + " projections");
       }
       at++;
     }
+  }
+
+  /** Returns how to write the arguments that follow {@code name}, if it is a definition. */
+  private String asDefinition(String name) {
+    int end = text.indexOf(')', at);
+    if (end < 0 || name.isEmpty()) {
+      return "";
+    }
+    String keys =
+        text.substring(at + 1, end).replace("\"", "").replaceAll("\\s*,\\s*", "/").strip();
+    return " (for a definition, write "
+        + Nearest.shortened(keys.isEmpty() ? name : name + "/" + keys)
+        + ")";
   }
 
   private int endOfKey() {

@@ -307,6 +307,11 @@ class MergedLogsTest {
   @Test
   void clocks_that_are_missing_are_malformed() {
     assertMalformed(
+        Order.VECTOR,
+        List.of(event("a")),
+        List.of(event("b")),
+        "a.ndjson:2: this event has no vector clock, but the order by vector clocks needs one");
+    assertMalformed(
         Order.AUTO,
         List.of(vector("a", 1), event("a")),
         List.of(vector("b", 1)),

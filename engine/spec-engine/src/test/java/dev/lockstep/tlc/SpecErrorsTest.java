@@ -240,7 +240,8 @@ class SpecErrorsTest {
       assertThat(catchThrowableOfType(SpecException.class, () -> spec.holds("Small", start)))
           .hasMessage(
               "the evaluation of Small does not come to an end, or needs a larger stack, as with"
-                  + " LOCKSTEP_JAVA_OPTS=-Xss1g");
+                  + " LOCKSTEP_JAVA_OPTS=-Xss1g, or in a Java program with the JVM's option"
+                  + " -Xss1g");
     }
   }
 

@@ -229,7 +229,7 @@ public final class Design {
    * an unchanged protocol are checked.
    */
   public Result check() {
-    return Failures.unchecked(() -> SpecChecks.check(definition));
+    return Failures.onLargeStack(() -> SpecChecks.check(definition));
   }
 
   /**

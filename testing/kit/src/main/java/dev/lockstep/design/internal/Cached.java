@@ -23,7 +23,7 @@ public final class Cached<T> {
   /** Returns the value, or throws as {@link Failures#unchecked} does. */
   public synchronized T get() {
     if (value == null) {
-      value = Failures.unchecked(loader);
+      value = Failures.onLargeStack(loader);
       if (value instanceof AutoCloseable resource) {
         CLEANER.register(
             this,

@@ -2,6 +2,7 @@ package dev.lockstep.design.internal;
 
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.trace.TraceException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,6 +42,14 @@ public final class Failures {
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /**
+   * Works like {@link #unchecked}, for a task that evaluates a spec. It gets the stack that the
+   * command has, because a recursive definition soon overflows that of an ordinary thread.
+   */
+  public static <T> T onLargeStack(Callable<T> task) {
+    return unchecked(() -> ThreadStacks.call(task));
   }
 
   /** Returns the problem of a spec after its place. */

@@ -1,5 +1,7 @@
 package dev.lockstep.design.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.lockstep.causality.Order;
 import dev.lockstep.corpus.LogFiles;
 import dev.lockstep.logcheck.internal.LogValidation;
@@ -12,7 +14,9 @@ import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.RunSpecs;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ref.Reference;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +24,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Validates any number of logs with a spec that is loaded once. This class is thread-safe. */
 public final class LogChecker {
+  private static final int MAPPING_START_BYTES = 4096;
+
+  /** Matches an object that has the version of a mapping before any nested object. */
+  private static final Pattern MAPPING =
+      Pattern.compile("[^{]{0,16}\\{[^{}]*\"lockstep-mapping\"\\s*:");
+
   private final Definition definition;
   private final Cached<RunSpecs> specs;
   private final Cached<Mapping> mapping;
@@ -70,11 +81,25 @@ public final class LogChecker {
    */
   public <T> T validate(
       Path log, Optional<Path> otherMapping, Function<ValidationResult, T> reader) {
+    if (Files.isDirectory(log)) {
+      throw new IllegalArgumentException(
+          log
+              + ": this is a directory; name the log file inside, or call validateMerged if its"
+              + " logs belong to one run");
+    }
     return validate(() -> request(otherMapping).logs(List.of(log)), reader);
   }
 
   /** Works like {@link #validate}, for the logs of several nodes, or folders with such logs. */
   public <T> T validateMerged(List<Path> logs, Order order, Function<ValidationResult, T> reader) {
+    for (Path file : logs) {
+      if (isMapping(file)) {
+        throw new IllegalArgumentException(
+            file
+                + ": this is a mapping, but validateMerged takes only logs; call"
+                + " withMapping(mapping).validateMerged(logs)");
+      }
+    }
     return validate(
         () ->
             request(Optional.empty())
@@ -83,13 +108,25 @@ public final class LogChecker {
         reader);
   }
 
+  private static boolean isMapping(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return MAPPING.matcher(new String(in.readNBytes(MAPPING_START_BYTES), UTF_8)).lookingAt();
+    } catch (IOException e) {
+      // The validation reports a file that cannot be read.
+      return false;
+    }
+  }
+
   private interface Request {
     ValidationRequest.Builder create() throws TraceException;
   }
 
   private <T> T validate(Request request, Function<ValidationResult, T> reader) {
     try {
-      return reader.apply(Failures.unchecked(() -> run(request.create().build())));
+      return Failures.onLargeStack(() -> reader.apply(run(request.create().build())));
     } finally {
       Reference.reachabilityFence(specs);
     }

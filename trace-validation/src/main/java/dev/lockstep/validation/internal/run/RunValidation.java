@@ -17,6 +17,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.Activity;
+import dev.lockstep.tlc.internal.definitions.Application;
 import dev.lockstep.tlc.internal.failure.UndecidedActionException;
 import dev.lockstep.tlc.internal.output.Verdicts;
 import dev.lockstep.trace.Origin;
@@ -202,9 +203,7 @@ final class RunValidation {
         outcome,
         Optional.empty(),
         undefined.map(
-            why ->
-                ValidationReason.UNDEFINED_VALUE.with(
-                    why + ". Give the definition a value in every state, for example with IF")));
+            why -> ValidationReason.UNDEFINED_VALUE.with(why + ". " + Application.adviceFor(why))));
   }
 
   /** Returns a warning if the run holds only because calls with equal times may overlap. */
@@ -221,7 +220,7 @@ final class RunValidation {
             tie ->
                 ValidationWarning.TIED_CALLS.with(
                     ("the run fits only if calls with equal times overlap, such as those in %s and"
-                         + " %s; use a finer clock, or log a line before and after each call")
+                            + " %s; use a finer clock, or log a line before and after each call")
                         .formatted(lineOf(tie.earlier()), lineOf(tie.later()))));
   }
 

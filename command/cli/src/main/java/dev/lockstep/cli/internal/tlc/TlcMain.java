@@ -18,22 +18,16 @@ import java.security.CodeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The entry point of TLC's command line, for both {@code tlc2.TLC} and {@code lockstep tlc}. See
  * docs/reference/commands/tlc.md.
  */
 public final class TlcMain {
-
-  private static final long MIN_STACK_BYTES = 16L << 20;
-  private static final Pattern STACK_OPTION = Pattern.compile("-Xss(\\d{1,12})([kKmMgG]?)");
 
   private final PrintWriter out;
   private final Properties properties;
@@ -81,7 +75,7 @@ public final class TlcMain {
         new PrintWriter(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
     TlcMain main =
         new TlcMain(out, System.getProperties(), directory, userEntries(classPath, directory));
-    ThreadStacks.setBytes(stackBytes());
+    ThreadStacks.enlarge();
     AtomicInteger status = new AtomicInteger(ExitStatus.ERROR);
     Thread thread =
         new Thread(
@@ -110,27 +104,6 @@ public final class TlcMain {
       // Searching this program's own jar for modules is only a waste of time.
     }
     return entries;
-  }
-
-  /** Returns the stack size of {@code -Xss}, but at least the one that Lockstep's launcher sets. */
-  private static long stackBytes() {
-    String options =
-        String.join(
-            " ",
-            System.getenv("JAVA_TOOL_OPTIONS"),
-            System.getenv("JDK_JAVA_OPTIONS"),
-            System.getenv("_JAVA_OPTIONS"),
-            ProcessHandle.current().info().commandLine().orElse(""));
-    long bytes = MIN_STACK_BYTES;
-    Matcher option = STACK_OPTION.matcher(options);
-    while (option.find()) {
-      int unit =
-          option.group(2).isEmpty()
-              ? 0
-              : 1 + "kmg".indexOf(option.group(2).toLowerCase(Locale.ROOT));
-      bytes = Math.max(bytes, Long.parseLong(option.group(1)) << (10 * unit));
-    }
-    return bytes;
   }
 
   /** Runs the command, and returns its exit code. */

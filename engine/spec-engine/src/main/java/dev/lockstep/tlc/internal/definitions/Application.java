@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.definitions;
 
 import dev.lockstep.tlc.SpecState;
+import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,13 @@ public record Application(String definition, List<TlaValue> arguments) {
     return value instanceof TlaValue.ModelValue(String name) && name.startsWith(UNDEFINED)
         ? Optional.of(name.substring(UNDEFINED.length(), name.length() - 1))
         : Optional.empty();
+  }
+
+  /** Returns what to do about a sentence that quotes the reason for an undefined value. */
+  public static String adviceFor(String sentence) {
+    return sentence.contains(ThreadStacks.OVERFLOW)
+        ? "Check that the recursion ends; if it does, enlarge the stack or avoid the recursion"
+        : "Give the definition a value in every state, for example with IF";
   }
 
   @Override

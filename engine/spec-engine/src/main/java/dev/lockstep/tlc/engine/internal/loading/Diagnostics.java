@@ -10,6 +10,7 @@ import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.MessageText;
+import dev.lockstep.tlc.internal.ThreadStacks;
 import dev.lockstep.tlc.internal.check.CheckCode;
 import dev.lockstep.tlc.internal.failure.IntegerOverflowException;
 import dev.lockstep.tlc.internal.failure.UnboundedQuantifierException;
@@ -484,10 +485,7 @@ public final class Diagnostics {
           source.module(),
           0,
           0,
-          "the evaluation of "
-              + subject
-              + " does not come to an end, or needs a larger stack, as with"
-              + " LOCKSTEP_JAVA_OPTS=-Xss1g",
+          "the evaluation of " + subject + " " + ThreadStacks.OVERFLOW,
           failure);
     }
     return classified(withPosition("cannot evaluate " + subject, failure), failure);
