@@ -91,7 +91,7 @@ final class GraphCoverage {
   void recordStep(int from, ActionCall call, int to) {
     if (from != GraphIndex.NONE) {
       for (int edge = graph.firstEdge(from); edge < graph.endOfEdges(from); edge++) {
-        if (graph.target(edge) == to && index.isOnEdge(call, edge)) {
+        if (graph.target(edge) == to && !taken.get(edge) && index.isOnEdge(call, edge)) {
           taken.set(edge);
         }
       }
@@ -108,7 +108,7 @@ final class GraphCoverage {
 
   private void recordStep(int state, ActionCall call, BitSet in) {
     for (int edge = graph.firstEdge(state); edge < graph.endOfEdges(state); edge++) {
-      if (graph.call(edge).equals(call)) {
+      if (!in.get(edge) && graph.call(edge).equals(call)) {
         in.set(edge);
       }
     }

@@ -56,7 +56,12 @@ final class GraphIndex {
   int position(TrialWalk walk) {
     List<ModelState> states = walk.states();
     int first = states.isEmpty() ? NONE : number(states.getFirst());
-    return states.stream().allMatch(state -> number(state) == first) ? first : NONE;
+    for (int i = 1; i < states.size(); i++) {
+      if (number(states.get(i)) != first) {
+        return NONE;
+      }
+    }
+    return first;
   }
 
   /** Returns the index of the initial state of the spec that the graph has under a number. */

@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +148,12 @@ final class PossibleStates {
   }
 
   boolean hasSoundState() {
-    return candidates.stream().anyMatch(Candidate::isSound);
+    for (Candidate candidate : candidates) {
+      if (candidate.isSound()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether no path of the spec has been left out, because of a bound or a limit. */
@@ -298,7 +302,7 @@ final class PossibleStates {
 
   /** Returns whether a candidate is one of {@code ends}, or follows one by internal steps. */
   private boolean descendsFrom(List<Candidate> ends) {
-    Set<Candidate> wanted = new HashSet<>(ends);
+    Collection<Candidate> wanted = ends.size() == 1 ? ends : new HashSet<>(ends);
     for (Candidate candidate : candidates) {
       Candidate at = candidate;
       while (at.isInternal && at.parent != null) {

@@ -90,6 +90,7 @@ public final class TrialContext {
   private final Set<ActionCall> boundedCalls = new HashSet<>();
   private final Collection<ModelState> untoldStarts;
   private final SortedSet<String> observed = new TreeSet<>();
+  private final Set<String> shownVariables = new HashSet<>();
   private final Set<String> takenActions = new HashSet<>();
   private final SortedMap<String, Long> leftOut = new TreeMap<>();
   private Optional<String> falseBeyondBounds = Optional.empty();
@@ -393,9 +394,24 @@ public final class TrialContext {
    * resolved.
    */
   Answer recordObserved(Answer answer) throws DriverException {
+    if (hasOnlyKnownVariables(answer)) {
+      return answer;
+    }
     SortedMap<Place, LoggedValue> resolved = resolve(answer.state());
     resolved.keySet().forEach(place -> observed.add(Application.nameIn(place.variable())));
+    shownVariables.addAll(observed);
+    shownVariables.retainAll(model.spec().variables());
     return new Answer(answer.reply(), resolved);
+  }
+
+  /** Returns whether an answer has nothing to resolve or to record, as nearly all answers do. */
+  private boolean hasOnlyKnownVariables(Answer answer) {
+    for (Place place : answer.state().keySet()) {
+      if (!shownVariables.contains(place.variable())) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Resolves the places that name definitions, and rejects those that the spec does not have. */
