@@ -176,6 +176,9 @@ class ActionLevelsTest {
         throw new AssertionError();
       }
     }
-    JOB.drive(Pausing::new).assertHolds();
+    assertThat(JOB.drive(Pausing::new).warnings())
+        .singleElement()
+        .asString()
+        .contains("has no step of Pause");
   }
 }

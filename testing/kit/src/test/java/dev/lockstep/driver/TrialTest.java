@@ -297,7 +297,7 @@ class TrialTest {
     assertThat(TrialText.lines(report, 100))
         .contains(
             "all 1 actions taken wherever the spec allows them",
-            "never possible in this model, so that the code was not asked: Reset");
+            "never possible in this model: Reset");
   }
 
   /** A dial that is always set to 0. */

@@ -150,15 +150,16 @@ public final class Binding {
         labelled(actions, leftOut), new BoundCode(code, actions, leftOut, earlyFailure));
   }
 
-  /** Returns the labels that are disabled, or that only stutter and that the code does not take. */
+  /** Returns the labels that are disabled or only stutter, and that the code does not take. */
   private Set<String> needless(Map<String, List<String>> actions, Set<String> taken) {
     Set<String> needless = new TreeSet<>();
     for (Operator action :
         ActionNames.of(labelled(actions, Set.of()).spec()).operators().values()) {
       String name = action.name();
       boolean isTaken = taken.contains(name) && !code.unsupported().containsKey(name);
-      if (actions.containsKey(name)
-          && (action.isDisabled() || (action.onlyStutters() && !isTaken))) {
+      boolean isNeedless =
+          action.isDisabled() ? !(isTaken && code.names(name)) : action.onlyStutters() && !isTaken;
+      if (actions.containsKey(name) && isNeedless) {
         needless.add(name);
       }
     }

@@ -76,6 +76,11 @@ final class BoundCode implements CodeUnderTest {
   }
 
   @Override
+  public boolean names(String action) {
+    return code.names(action);
+  }
+
+  @Override
   public Map<String, String> unsupported() {
     Map<String, String> unsupported = new TreeMap<>(code.unsupported());
     unsupported.keySet().removeAll(leftOut);

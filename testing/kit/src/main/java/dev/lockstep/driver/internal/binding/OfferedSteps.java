@@ -3,6 +3,7 @@ package dev.lockstep.driver.internal.binding;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.internal.ActionRules;
+import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveCode;
 import dev.lockstep.driver.internal.code.CodeFailure;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
@@ -34,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the calls that the next-state relation offers but that no state is known to allow, such as
  * a transfer to oneself. They test the code's checks of its arguments.
  *
- * <p>An action without any allowed call is left alone, because the configuration may disable it.
- * This class is not thread-safe.
+ * <p>An action without any allowed call is tried only if the code names it, since other code need
+ * not know an action that the configuration disables. This class is not thread-safe.
  */
 public final class OfferedSteps {
 
@@ -54,10 +55,12 @@ public final class OfferedSteps {
   private final Spec spec;
   private final Spec bounded;
   private final CodeUnderTest code;
+  private final Predicate<String> mayEndAsAnother;
   private final Random random = new Random(0);
   private final Set<ActionCall> allowedInputs = new HashSet<>();
   private final Set<List<?>> allowedKinds = new HashSet<>();
   private final Set<String> actions = new HashSet<>();
+  private final Set<String> allowedActions = new HashSet<>();
   private final Set<ActionCall> invalidInputs = new HashSet<>();
   private final Set<String> sampled = new TreeSet<>();
   private final SortedMap<String, String> errors = new TreeMap<>();
@@ -65,19 +68,29 @@ public final class OfferedSteps {
   private @Nullable CallSearch search;
 
   /** Creates the search for a labelled model. */
-  public OfferedSteps(BoundedModel model, CodeUnderTest code) {
+  public OfferedSteps(BoundedModel model, CodeUnderTest code, Declarations declared) {
+    this.mayEndAsAnother = action -> !declared.endingsOf(action).isEmpty();
     this.spec = model.unbounded();
     this.bounded = model.spec();
     this.code = code;
   }
 
+  /** Includes an action that the code can be asked to take, even if no state allows it. */
+  public void include(String action) {
+    ActionRules rules = rules(new ActionCall(action, List.of()));
+    if ((mayEndAsAnother.test(action) || !rules.onlyIfAllowed())
+        && spec.actions().getOrDefault(action, List.of()).size() > rules.outputs().size()) {
+      actions.add(action);
+    }
+  }
+
   /** Records a call that some state allows, and that the code can be asked to take. */
   public void recordAllowed(ActionCall call) {
     ActionCall inputs = inputs(call);
-    if (!inputs.arguments().isEmpty()
-        && !rules(call).onlyIfAllowed()
-        && allowedInputs.add(inputs)) {
-      actions.add(call.name());
+    if (!inputs.arguments().isEmpty() && allowedInputs.add(inputs)) {
+      if (allowedActions.add(call.name())) {
+        include(call.name());
+      }
       invalidInputs.remove(inputs);
       allowedKinds.addAll(kinds(call));
     }
@@ -86,12 +99,11 @@ public final class OfferedSteps {
   /**
    * Returns the calls to try in a state, in addition to those that other states allow.
    *
-   * @param isForbidden whether the code must refuse a call in this state
+   * @param isWanted whether a call is worth trying in this state
    */
-  public List<ActionCall> in(SpecState state, Predicate<ActionCall> isForbidden)
-      throws SpecException {
+  public List<ActionCall> in(SpecState state, Predicate<ActionCall> isWanted) throws SpecException {
     List<ActionCall> calls = new ArrayList<>();
-    for (List<ActionCall> ofAction : candidates(state, isForbidden)) {
+    for (List<ActionCall> ofAction : candidates(state, isWanted)) {
       for (ActionCall call : sample(ofAction)) {
         if (admit(state, call)) {
           calls.add(call);
@@ -107,9 +119,9 @@ public final class OfferedSteps {
   }
 
   /** Returns a random one of the calls to try in a state. */
-  public Optional<ActionCall> draw(SpecState state, Predicate<ActionCall> isForbidden)
+  public Optional<ActionCall> draw(SpecState state, Predicate<ActionCall> isWanted)
       throws SpecException {
-    List<List<ActionCall>> candidates = candidates(state, isForbidden);
+    List<List<ActionCall>> candidates = candidates(state, isWanted);
     if (candidates.isEmpty()) {
       return Optional.empty();
     }
@@ -137,8 +149,8 @@ public final class OfferedSteps {
     }
   }
 
-  /** Returns the forbidden calls that are offered in a state, grouped by action. */
-  private List<List<ActionCall>> candidates(SpecState state, Predicate<ActionCall> isForbidden) {
+  /** Returns the wanted calls that are offered in a state, grouped by action. */
+  private List<List<ActionCall>> candidates(SpecState state, Predicate<ActionCall> isWanted) {
     if (actions.isEmpty()) {
       return List.of();
     }
@@ -151,7 +163,7 @@ public final class OfferedSteps {
       if (actions.contains(call.name())
           && !allowedInputs.contains(inputs)
           && seen.add(inputs)
-          && isForbidden.test(call)
+          && isWanted.test(call)
           && canReceive(call)) {
         byAction.computeIfAbsent(call.name(), name -> new ArrayList<>()).add(call);
       }
@@ -191,12 +203,13 @@ public final class OfferedSteps {
 
   /**
    * Returns whether the code's types can represent the arguments. An adapter declares no types, so
-   * it gets only the kinds of values that it gets in allowed steps.
+   * it gets only the kinds of values that it gets in allowed steps, if the action has any.
    */
   private boolean canReceive(ActionCall call) {
     return code.typed()
         .map(driver -> driver.canReceive(call))
-        .orElseGet(() -> allowedKinds.containsAll(kinds(call)));
+        .orElseGet(
+            () -> !allowedActions.contains(call.name()) || allowedKinds.containsAll(kinds(call)));
   }
 
   private static List<List<?>> kinds(ActionCall call) {

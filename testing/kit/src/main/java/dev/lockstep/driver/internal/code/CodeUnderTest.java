@@ -66,6 +66,11 @@ public interface CodeUnderTest extends AutoCloseable {
   /** Returns the actions that the code takes, each with its choices, or none if it does not say. */
   Map<String, List<String>> actions();
 
+  /** Returns whether the code itself lists an action, so that it certainly knows the name. */
+  default boolean names(String action) {
+    return actions().containsKey(action);
+  }
+
   /** Returns the actions that cannot be triggered, with reasons. */
   Map<String, String> unsupported();
 

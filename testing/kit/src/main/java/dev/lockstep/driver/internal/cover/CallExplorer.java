@@ -272,19 +272,15 @@ final class CallExplorer {
       throws FindingException, DriverException, SpecException {
     Set<ActionCall> allowed = walk.allowed();
     Set<ActionCall> calls = new LinkedHashSet<>();
-    if (options.probe()) {
-      context.callsToTry(walk.statesAtNextCall(), allowed).stream()
-          .filter(call -> context.forbids(call, allowed))
-          .forEach(calls::add);
-    }
+    List<ActionCall> others =
+        context.callsToTry(walk.statesAtNextCall(), allowed).stream()
+            .filter(call -> context.isTriedAnyway(call, allowed))
+            .toList();
+    others.stream().filter(call -> context.forbids(call, allowed)).forEach(calls::add);
     walk.possibleCalls().stream()
         .filter(call -> context.isCallable(call.name()))
         .forEach(calls::add);
-    for (ActionCall call : context.universe()) {
-      if (!context.isAmong(call, allowed) && context.mayTake(call, allowed)) {
-        calls.add(call);
-      }
-    }
+    calls.addAll(others);
     if (options.probe()) {
       for (ModelState state : walk.statesAtNextCall()) {
         calls.addAll(index.beyondGraph(state));

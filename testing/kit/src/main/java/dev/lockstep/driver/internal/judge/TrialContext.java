@@ -68,6 +68,7 @@ public final class TrialContext {
   private final Optional<TypedSteps> typed;
   private final Map<Optional<ActionCall>, Throwable> causes = new HashMap<>();
   private final Freedom freedom;
+  private final boolean triesForbiddenSteps;
   private final Set<ActionCall> universe;
   private final Set<String> leftOutActions;
   private final Observations observations;
@@ -166,9 +167,15 @@ public final class TrialContext {
     this.places = new DefinedPlaces(model.spec());
     this.omissions = new OmissionCounter(model.spec().variables());
     this.reads = graph.map(ReadCheck::new).orElseGet(ReadCheck::new);
-    this.offered = new OfferedSteps(model, code);
+    this.offered = new OfferedSteps(model, code, declared);
     this.untold = new UntoldChoices(model, code);
     universe.forEach(offered::recordAllowed);
+    for (String action : model.spec().actionLabels()) {
+      if (isCallable(action) && (code.names(action) || !declared.endingsOf(action).isEmpty())) {
+        offered.include(action);
+      }
+    }
+    this.triesForbiddenSteps = rules.options().probe();
   }
 
   /** Returns whether the code can be asked to take an action. */
@@ -507,34 +514,51 @@ public final class TrialContext {
   }
 
   /**
-   * Returns the calls that are tried if the spec forbids them in some states: those that other
+   * Returns whether a call is made although {@code allowed} lacks it: because it may end as another
+   * action, or to see that the code refuses it.
+   */
+  public boolean isTriedAnyway(ActionCall call, Set<ActionCall> allowed) {
+    return forbids(call, allowed)
+        ? triesForbiddenSteps
+        : !isAmong(call, allowed) && mayTake(call, allowed);
+  }
+
+  private boolean isWantedOffer(ActionCall call, Set<ActionCall> allowed) {
+    return isTriedAnyway(call, allowed) && (!rules(call).onlyIfAllowed() || mayTake(call, allowed));
+  }
+
+  /**
+   * Returns the calls that may be tried although some states do not allow them: those that other
    * states allow, and those that the next-state relation offers in these.
    */
   public Collection<ActionCall> callsToTry(List<ModelState> states, Set<ActionCall> allowed)
       throws SpecException {
+    if (!triesForbiddenSteps && declared.endings().isEmpty()) {
+      return universe;
+    }
     Set<ActionCall> offers = new LinkedHashSet<>();
     for (ModelState state : states.subList(0, Math.min(states.size(), MAX_OFFERING_STATES))) {
-      offers.addAll(offered.in(state.unbounded, call -> forbids(call, allowed)));
+      offers.addAll(offered.in(state.unbounded, call -> isWantedOffer(call, allowed)));
     }
     return offers.isEmpty() ? universe : Stream.concat(universe.stream(), offers.stream()).toList();
   }
 
-  /** Occasionally returns a forbidden call that the next-state relation offers in a walk. */
+  /** Occasionally returns a call that the next-state relation only offers in a walk. */
   public Optional<ActionCall> drawOfferedCall(TrialWalk walk) throws SpecException {
-    if (!offered.isDue()) {
+    if ((!triesForbiddenSteps && declared.endings().isEmpty()) || !offered.isDue()) {
       return Optional.empty();
     }
     Set<ActionCall> allowed = walk.allowed();
     return offered.draw(
-        walk.statesAtNextCall().getLast().unbounded, call -> forbids(call, allowed));
+        walk.statesAtNextCall().getLast().unbounded, call -> isWantedOffer(call, allowed));
   }
 
   /** Prepares a call of a script, so that its answer is judged as in the drive that printed it. */
   public void prepareReplay(TrialWalk walk, ActionCall call) throws SpecException {
-    if (forbids(call, walk.allowed())) {
-      offered.prepareReplay(walk.statesAtNextCall().getLast().unbounded, call);
-    } else if (mayTake(call, walk.allowed())) {
+    if (isAmong(call, walk.allowed())) {
       offered.recordAllowed(call);
+    } else if (forbids(call, walk.allowed()) || mayTake(call, walk.allowed())) {
+      offered.prepareReplay(walk.statesAtNextCall().getLast().unbounded, call);
     }
   }
 

@@ -106,9 +106,7 @@ public final class SummaryText {
       lines.add("not taken everywhere: " + String.join(", ", partly));
     }
     if (!never.isEmpty() && !summary.cut) {
-      lines.add(
-          "never possible in this model, so that the code was not asked: "
-              + String.join(", ", never));
+      lines.add("never possible in this model: " + String.join(", ", never));
     }
     NotTaken notTaken = summary.notTaken;
     if (notTaken.refused() > 0) {

@@ -225,8 +225,7 @@ public final class WalkTrial {
           continue;
         }
       }
-      Optional<ActionCall> offered =
-          options.probe() && isInside() ? context.drawOfferedCall(walk) : Optional.empty();
+      Optional<ActionCall> offered = isInside() ? context.drawOfferedCall(walk) : Optional.empty();
       if (offered.isPresent()) {
         take(offered.get());
         continue;
