@@ -3,6 +3,7 @@ package dev.lockstep.api;
 import static dev.lockstep.api.TokensDriver.replayOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,28 @@ class NeverAllowedCallsTest {
     assertThat(replayOf(driver(Trusting::new).run())).containsExactly("Pay(1)", "Void('clerk')");
     driver(Trusting::new).walk().assertViolated();
     driver(Trusting::new).mayAccept("Void", "callers check").run().assertHolds();
+  }
+
+  @Test
+  void any_exception_refuses_such_a_call_with_a_warning_if_nothing_changes() {
+    class Failing extends Till {
+      @Action("Void")
+      void cancel(String who) {
+        throw new IndexOutOfBoundsException(who);
+      }
+    }
+    class FailingLate extends Till {
+      @Action("Void")
+      void cancel(String who) {
+        paid = 0;
+        throw new IndexOutOfBoundsException(who);
+      }
+    }
+    for (Result result : List.of(driver(Failing::new).run(), driver(Failing::new).walk())) {
+      result.assertHolds();
+      assertThat(result.warnings().toString()).contains("IndexOutOfBoundsException", "refusedBy");
+    }
+    driver(FailingLate::new).run().assertViolated();
   }
 
   @Test

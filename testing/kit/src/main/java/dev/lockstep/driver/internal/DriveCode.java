@@ -17,6 +17,8 @@ public enum DriveCode implements Diagnostic.Code {
   VACUOUS,
   /** Some variables were never observed. */
   NEVER_OBSERVED,
+  /** An action is both called and internal, so that its steps explain almost any answer. */
+  CALLED_AND_INTERNAL,
   /** Some responses lack a variable or a part of one. */
   OMITTED_VALUE,
   /** The code used its freedom to refuse steps. */

@@ -196,8 +196,7 @@ public final class OfferedSteps {
   /** Asks the code to take a step, which may be one of those that this class has found. */
   public Answer step(ActionCall call) throws DriverException, CodeFailure {
     return !invalidInputs.isEmpty() && invalidInputs.contains(inputs(call))
-        ? code.stepWithInvalidArguments(
-            call, error -> errors.putIfAbsent(call.name(), call + " with the error " + error))
+        ? code.stepWithInvalidArguments(call, error -> errors.putIfAbsent(call.name(), error))
         : code.step(call);
   }
 
@@ -255,13 +254,7 @@ public final class OfferedSteps {
                       + " range over smaller sets")
                   .formatted(String.join(", ", sampled))));
     }
-    errors.forEach(
-        (action, error) ->
-            warnings.add(
-                DriveCode.UNTRIED_ARGUMENTS.with(
-                    ("the adapter answered %s. No state allows this step, so that counts as a"
-                            + " refusal; if it is one, answer \"accepted\": false")
-                        .formatted(error))));
+    errors.values().forEach(text -> warnings.add(DriveCode.UNTRIED_ARGUMENTS.with(text)));
     return warnings;
   }
 }

@@ -82,9 +82,9 @@ public interface CodeUnderTest extends AutoCloseable {
 
   /**
    * Asks the implementation to take a step that no state allows. Code commonly refuses such
-   * arguments by throwing, so an {@link IllegalArgumentException} counts as a refusal.
+   * arguments by throwing, so an exception counts as a refusal.
    *
-   * @param errors receives an error that counts as a refusal although its type is unknown
+   * @param errors receives a warning about an error that may not be meant as a refusal
    */
   Answer stepWithInvalidArguments(ActionCall call, Consumer<String> errors)
       throws DriverException, CodeFailure;

@@ -134,16 +134,22 @@ public final class JavaImplementation implements CodeUnderTest {
 
   @Override
   public Answer step(ActionCall action) throws DriverException, CodeFailure {
-    return step(action, /* isInvalid= */ false);
+    return step(action, (used, arguments) -> ask(used, action.name(), arguments));
   }
 
   @Override
   public Answer stepWithInvalidArguments(ActionCall action, Consumer<String> errors)
       throws DriverException, CodeFailure {
-    return step(action, /* isInvalid= */ true);
+    return step(
+        action, (used, arguments) -> askWithInvalidArguments(used, action, arguments, errors));
   }
 
-  private Answer step(ActionCall action, boolean isInvalid) throws DriverException, CodeFailure {
+  /** A way to ask a driver for a step. */
+  private interface Request {
+    Reply make(Driver driver, Arguments arguments) throws Exception;
+  }
+
+  private Answer step(ActionCall action, Request request) throws DriverException, CodeFailure {
     Arguments arguments =
         new Arguments(
             typed.isPresent()
@@ -153,11 +159,10 @@ public final class JavaImplementation implements CodeUnderTest {
     path.add(action);
     return call(
         () -> "step " + action,
-        () -> new Answer(ask(used, action.name(), arguments, isInvalid), places(used.observe())));
+        () -> new Answer(request.make(used, arguments), places(used.observe())));
   }
 
-  private static Reply ask(Driver driver, String action, Arguments arguments, boolean isInvalid)
-      throws Exception {
+  private static Reply ask(Driver driver, String action, Arguments arguments) throws Exception {
     try {
       if (!driver.isApplicable(action, arguments)) {
         return Reply.NOT_APPLICABLE;
@@ -165,11 +170,26 @@ public final class JavaImplementation implements CodeUnderTest {
       return driver.step(action, arguments) ? Reply.TAKEN : Reply.REFUSED;
     } catch (NotApplicableException e) {
       return Reply.NOT_APPLICABLE;
-    } catch (IllegalArgumentException e) {
-      if (!isInvalid) {
-        throw e;
+    }
+  }
+
+  private Reply askWithInvalidArguments(
+      Driver used, ActionCall call, Arguments arguments, Consumer<String> errors) throws Exception {
+    try {
+      return ask(used, call.name(), arguments);
+    } catch (DriverException | AdapterException | InterruptedException e) {
+      throw e;
+    } catch (Exception | AssertionError e) {
+      if (isAdapterError(e)) {
+        return Reply.NOT_APPLICABLE;
       }
-      return isAdapterError(e) ? Reply.NOT_APPLICABLE : Reply.REFUSED;
+      if (!(e instanceof IllegalArgumentException)) {
+        errors.accept(
+            "step %s threw %s. No state allows this step, so that counts as a refusal; if it is one, %s"
+                .formatted(
+                    call, e, typed.isPresent() ? "list its class in refusedBy" : "return false"));
+      }
+      return Reply.REFUSED;
     }
   }
 

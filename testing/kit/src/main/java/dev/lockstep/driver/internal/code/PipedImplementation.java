@@ -86,7 +86,12 @@ public final class PipedImplementation implements CodeUnderTest {
       throws DriverException, CodeFailure {
     AdapterResponse answer = exchange(AdapterRequest.step(call), "step " + call);
     Optional<String> error = answer.error.or(() -> answer.adapterError);
-    error.ifPresent(errors);
+    error.ifPresent(
+        text ->
+            errors.accept(
+                ("the adapter answered %s with the error %s. No state allows this step, so that"
+                        + " counts as a refusal; if it is one, answer \"accepted\": false")
+                    .formatted(call, text)));
     Reply reply = error.isPresent() ? Reply.REFUSED : reply(answer);
     return new Answer(reply, answer.state.isPresent() ? answer.state.get() : observe());
   }

@@ -207,7 +207,7 @@ final class CallExplorer {
       summary.notApplicable += outcome == TrialWalk.StepOutcome.NOT_APPLICABLE ? 1 : 0;
     } else if (walk.isRefused() && state != GraphIndex.NONE) {
       covered.recordRefused(state, call);
-    } else if (walk.isLeftOpen() && !walk.isRefused()) {
+    } else if (walk.isLeftOpen() && !walk.isRefused() && !walk.isExcused()) {
       summary.beyondTried++;
     }
     return enter(walk, at, call);

@@ -257,7 +257,7 @@ public final class GraphTrial {
    */
   private void runPart(Part part)
       throws FindingException, DriverException, SpecException, BudgetExhaustedException {
-    if (context.isUndecided()) {
+    if (context.hasGivenUp()) {
       throw new BudgetExhaustedException(UNDECIDED);
     }
     try {

@@ -31,12 +31,6 @@ public final class FurtherSteps {
   private static final int MAX_STEPS = 12;
   private static final int MAX_STATES = 2_000;
 
-  /**
-   * The maximum number of further actions that have methods of their own. Almost any fault can be
-   * imitated by enough of those.
-   */
-  private static final int MAX_ACTIONS_WITH_METHODS = 2;
-
   /** A sequence of steps, and whether it has the step that the code was asked for. */
   private record Way(ModelState state, List<ActionCall> steps, boolean hasOwn) {}
 
@@ -86,15 +80,10 @@ public final class FurtherSteps {
                   step ->
                       !step.equals(call) && !context.declared().internal().contains(step.name()))
               .toList();
-      long withMethods =
-          others.stream().map(ActionCall::name).distinct().filter(context::isCallable).count();
-      if (notation == Notation.DRIVE && withMethods > MAX_ACTIONS_WITH_METHODS) {
-        continue;
-      }
       if (way.hasOwn()) {
         return others.isEmpty()
             ? List.of()
-            : lines("took further steps", way, internal(others, notation));
+            : lines("took further steps", way, internal(others, notation), others);
       }
       if ((isRefused || context.isWithoutAnswer(rules)) && !others.isEmpty()) {
         ActionCall first = others.getFirst();
@@ -106,11 +95,12 @@ public final class FurtherSteps {
           }
           return declarations.isEmpty()
               ? List.of()
-              : lines("ended as another action", way, declarations);
+              : lines(
+                  "ended as another action", way, declarations, others.subList(1, others.size()));
         }
         if (!context.isRequired(way.state(), call)
-            && (withMethods == 0 || notation != Notation.DRIVE)) {
-          return lines("took other steps instead", way, internal(others, notation));
+            && (others.stream().noneMatch(this::isDriven) || notation != Notation.DRIVE)) {
+          return lines("took other steps instead", way, internal(others, notation), others);
         }
       }
     }
@@ -142,7 +132,19 @@ public final class FurtherSteps {
     return found;
   }
 
-  private static List<String> lines(String what, Way way, List<String> declarations) {
+  /** Returns whether the code is known to take the action of a step in a call of its own. */
+  private boolean isDriven(ActionCall step) {
+    return context.isNamedByCode(step.name())
+        || context.declared().endings().values().stream()
+            .anyMatch(endings -> endings.contains(step.name()));
+  }
+
+  /** Returns the advice, unless it makes a driven action internal, which would hide its faults. */
+  private List<String> lines(
+      String what, Way way, List<String> declarations, List<ActionCall> internal) {
+    if (internal.stream().anyMatch(this::isDriven)) {
+      return List.of();
+    }
     List<String> lines = new ArrayList<>();
     lines.add(
         "It looks as if the call "

@@ -6,8 +6,10 @@ import dev.lockstep.tlc.ActionCall;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Finds the internal actions that the code cannot have taken, although the spec allowed them. Such
@@ -63,6 +65,19 @@ final class InternalStepUse {
       at = at.parent;
       passed.add(at.state);
     }
+  }
+
+  /** Returns a warning if internal steps of actions that are also called could hide a fault. */
+  Optional<Diagnostic> warningAboutCalled(Predicate<String> isCalled) {
+    List<String> both = enabled.stream().filter(isCalled).sorted().toList();
+    return both.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            DriveCode.CALLED_AND_INTERNAL.with(
+                ("the steps of %s are both called and internal. Any call may take any number of"
+                        + " them, so a call that does nothing or too much can go unnoticed. Give"
+                        + " the steps that the code takes by itself an action of their own")
+                    .formatted(String.join(", ", both))));
   }
 
   List<Diagnostic> warnings() {

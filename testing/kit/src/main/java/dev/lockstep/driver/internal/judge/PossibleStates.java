@@ -210,7 +210,8 @@ final class PossibleStates {
       return !rules.acceptsExactly() && !context.isRequired(state, exchange.call());
     }
     return !context.isRequired(state, exchange.call())
-        || (!rules.refusesExactly() && context.mayStutter(state, exchange.call()));
+        || (!rules.refusesExactly()
+            && context.mayStutter(state, exchange.call(), exchange.observed()));
   }
 
   private Optional<Candidate> follow(Candidate from, Transition step, boolean isInternal)

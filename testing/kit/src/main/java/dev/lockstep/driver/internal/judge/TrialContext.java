@@ -92,12 +92,14 @@ public final class TrialContext {
   private final Collection<ModelState> untoldStarts;
   private final SortedSet<String> observed = new TreeSet<>();
   private final Set<String> shownVariables = new HashSet<>();
+  private final Set<String> namedActions = new HashSet<>();
   private final Set<String> takenActions = new HashSet<>();
   private final SortedMap<String, Long> leftOut = new TreeMap<>();
   private Optional<String> falseBeyondBounds = Optional.empty();
   private Optional<String> undecided = Optional.empty();
   private Map.@Nullable Entry<List<Object>, PossibleStates> lastStart;
   private boolean hasTellingAnswer;
+  private boolean hasGivenUp;
 
   /**
    * Returns the context for a graph.
@@ -171,7 +173,10 @@ public final class TrialContext {
     this.untold = new UntoldChoices(model, code);
     universe.forEach(offered::recordAllowed);
     for (String action : model.spec().actionLabels()) {
-      if (isCallable(action) && (code.names(action) || !declared.endingsOf(action).isEmpty())) {
+      if (isCallable(action) && code.names(action)) {
+        namedActions.add(action);
+      }
+      if (isNamedByCode(action) || (isCallable(action) && !declared.endingsOf(action).isEmpty())) {
         offered.include(action);
       }
     }
@@ -181,6 +186,11 @@ public final class TrialContext {
   /** Returns whether the code can be asked to take an action. */
   public boolean isCallable(String action) {
     return !unsupported.containsKey(action) && !declared.uncalled().contains(action);
+  }
+
+  /** Returns whether the code has a method for an action, or lists it. */
+  boolean isNamedByCode(String action) {
+    return namedActions.contains(action);
   }
 
   /** Returns whether the code is not told in which of several initial states it has to begin. */
@@ -251,12 +261,27 @@ public final class TrialContext {
 
   /** Records why it is unknown whether the spec explains an answer of the code. */
   void recordUndecided(String reason) {
+    recordExcused(reason);
+    giveUp();
+  }
+
+  /** Records why an answer was not judged. Other paths may still show a certain difference. */
+  void recordExcused(String reason) {
     undecided = undecided.or(() -> Optional.of(reason));
+  }
+
+  void giveUp() {
+    hasGivenUp = true;
   }
 
   /** Returns whether the drive has met an answer that it could neither explain nor blame. */
   public boolean isUndecided() {
     return undecided.isPresent();
+  }
+
+  /** Returns whether such an answer has made further paths too costly or useless. */
+  public boolean hasGivenUp() {
+    return hasGivenUp;
   }
 
   void recordFalseBeyondBounds(String condition) {
@@ -350,6 +375,7 @@ public final class TrialContext {
   private List<Diagnostic> warnings() {
     List<Diagnostic> warnings = new ArrayList<>(reads.warnings());
     warnings.addAll(offered.warnings());
+    internalUse.warningAboutCalled(this::isCallable).ifPresent(warnings::add);
     omissions.warnings(observed).forEach(text -> warnings.add(DriveCode.OMITTED_VALUE.with(text)));
     places
         .onlyThroughDefinitions(observed)
@@ -606,10 +632,15 @@ public final class TrialContext {
     return false;
   }
 
-  /** Returns whether a call has a step in a state that changes nothing. */
-  boolean mayStutter(ModelState state, ActionCall call) throws SpecException {
+  /**
+   * Returns whether a call has a step in a state that changes nothing. What a {@code VIEW} hides
+   * counts only if the code shows it.
+   */
+  boolean mayStutter(ModelState state, ActionCall call, SortedMap<Place, LoggedValue> seen)
+      throws SpecException {
     for (Transition step : space.steps(state, call)) {
-      if (space.stutters(state, step)) {
+      if (space.stutters(state, step)
+          && (!fits(seen, state) || fits(seen, space.target(state, step)))) {
         return true;
       }
     }

@@ -59,6 +59,7 @@ public final class TrialWalk {
   private FindingWriter findings;
   private boolean leftOpen;
   private boolean refused;
+  private boolean isExcused;
   private boolean hasEnded;
 
   /** The result of asking the code to take a step. */
@@ -176,6 +177,11 @@ public final class TrialWalk {
     return refused;
   }
 
+  /** Returns whether the walk ended at a call that perhaps should not have been made. */
+  public boolean isExcused() {
+    return isExcused;
+  }
+
   /** Starts the code. */
   public void start() throws FindingException, DriverException, SpecException {
     ModelState given = space.starts().get(start);
@@ -285,7 +291,9 @@ public final class TrialWalk {
     try {
       code.endPath();
     } catch (CodeFailure e) {
-      throw new FindingException(findings.failed(e, Optional.empty(), Set.of()));
+      if (!isExcused) {
+        throw new FindingException(findings.failed(e, Optional.empty(), Set.of()));
+      }
     }
   }
 
@@ -297,20 +305,40 @@ public final class TrialWalk {
   /** Blames the code for a failure, unless it may have been called against its declaration. */
   private StepOutcome fail(ActionCall call, CodeFailure failure)
       throws FindingException, SpecException {
-    if (context.rules(call).onlyIfAllowed() && space.hasInternalSteps()) {
+    if (!mayBeMisplaced(call)) {
+      throw new FindingException(findings.failed(failure, Optional.of(call), allowed()));
+    }
+    excuse(String.valueOf(failure.getMessage()));
+    if (failure.timedOut()) {
+      // Each further path could take as long.
+      context.giveUp();
+    }
+    return StepOutcome.LEFT_OPEN;
+  }
+
+  /** Returns whether a call must be allowed, but is not in a state that the code may be in. */
+  private boolean mayBeMisplaced(ActionCall call) throws SpecException {
+    if (context.rules(call).onlyIfAllowed()) {
       for (ModelState state : states()) {
         if (!context.mayTake(call, context.allowed(state))) {
-          context.recordUndecided(
-              ("%s, but whether the spec allows this call depends on internal steps that the code"
-                      + " may not have taken. Let the method refuse the step instead of setting"
-                      + " onlyIfAllowed, or show more variables")
-                  .formatted(failure.getMessage()));
-          leftOpen = true;
-          return StepOutcome.LEFT_OPEN;
+          return true;
         }
       }
     }
-    throw new FindingException(findings.failed(failure, Optional.of(call), allowed()));
+    return false;
+  }
+
+  /** Ends the walk without a verdict after a call that may have been misplaced. */
+  private void excuse(String problem) {
+    leftOpen = true;
+    isExcused = true;
+    context.recordExcused(
+        ("%s after %s, but the spec may forbid this call in the state that the code was in. That"
+                + " depends on internal steps or on variables that are not shown. Let the method"
+                + " refuse the step instead of setting onlyIfAllowed, or show more variables")
+            .formatted(
+                problem,
+                exchanges.isEmpty() ? "the start" : Texts.count(exchanges.size(), "step")));
   }
 
   private Exchange read(ActionCall asked, ActionRules rules, Answer answer) throws SpecException {
@@ -403,6 +431,8 @@ public final class TrialWalk {
                 answer.state(),
                 space.values(wide.candidates().getFirst().state));
       }
+    } else if (wide.candidates().isEmpty() && mayBeMisplaced(exchange.call())) {
+      excuse("the spec does not explain the answer to " + exchange.call());
     } else if (!wide.candidates().isEmpty() || !isBehindFixedBound(exchange)) {
       throw new FindingException(describe(exchange, answer, wide));
     }
@@ -616,7 +646,7 @@ public final class TrialWalk {
       return false;
     }
     for (ModelState state : statesAtNextCall()) {
-      if (!context.isRequired(state, call) || context.mayStutter(state, call)) {
+      if (!context.isRequired(state, call) || context.mayStutter(state, call, new TreeMap<>())) {
         return false;
       }
     }

@@ -317,7 +317,7 @@ public final class WalkTrial {
   }
 
   private boolean mayContinue(WalkPlan.Sample sample) {
-    if (steps >= sample.steps().orElse(DEFAULT_STEPS) || context.isUndecided()) {
+    if (steps >= sample.steps().orElse(DEFAULT_STEPS) || context.hasGivenUp()) {
       return false;
     }
     if (elapsed().compareTo(options.maxTime()) >= 0) {
