@@ -220,7 +220,7 @@ class SpecErrorsTest {
         EXTENDS TLC
         VARIABLE n
         Init == n = 0
-        Next == n' = 1 /\\ TLCSet(1, n)
+        Next == n' = 1 /\\ TLCGet(1) = n
         """;
     try (Spec spec = TestSpecs.load(directory, "Tally", body, "INIT Init NEXT Next")) {
       SpecState start = spec.initialStates().getFirst();

@@ -200,6 +200,9 @@ public final class LoadedSpec {
         throw diagnostics.ofLoading(e);
       }
       diagnostics.recordLoadWarnings();
+      if (!isForSearch) {
+        UnusedRegisters.ignoreWrites(tool);
+      }
       if (CheckSession.request().has(CheckRequest.Flag.NO_DEADLOCK)) {
         allowDeadlock(tool.getModelConfig());
       }

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.operators;
 import dev.lockstep.evaluator.internal.search.SearchPosition;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tlc2.TLCGlobals;
 import tlc2.module.TLC;
 import tlc2.output.EC;
 import tlc2.tool.EvalException;
@@ -40,6 +41,11 @@ public final class CheckerOperators {
       }
     }
     if (check == null) {
+      if (register(key) != null && TLCGlobals.mainChecker == null && TLCGlobals.simulator == null) {
+        throw new EvalException(
+            EC.GENERAL,
+            "the registers of TLCSet and TLCGet exist only in a check: use a spec without them");
+      }
       return null;
     }
     Value value = lookUp(check, key);
