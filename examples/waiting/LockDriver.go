@@ -26,6 +26,14 @@ var actions = map[string][]string{"Lock": {}, "Unlock": {}, "TimeOut": {}}
 // Actions that this driver cannot trigger, with reasons: {"Crash": "there are no crashes yet"}
 var unsupported = map[string]string{}
 
+// Actions that your code takes by itself during other steps: {"Expire"}
+// Remove them from the actions above, unless this driver can also trigger them.
+var internal = []string{}
+
+// For an action, the others as which it may end: {"Commit": {"Abort"}}
+// Remove those from the actions above too.
+var mayEndAs = map[string][]string{}
+
 // Init resets your code to the initial state. The constants are {"User":["a","b","c"]}
 func Init(constants, state map[string]any) {
 	lock = make(chan bool, 1)
@@ -191,7 +199,10 @@ func answer(asked request) (reply map[string]any) {
 	switch asked.Request {
 	case "hello":
 		constants = asked.Constants
-		return map[string]any{"lockstep-drive": 1, "name": "LockDriver.go", "actions": actions, "unsupported": unsupported}
+		return map[string]any{
+			"lockstep-drive": 1, "name": "LockDriver.go", "actions": actions,
+			"unsupported": unsupported, "internal": internal, "mayEndAs": mayEndAs,
+		}
 	case "init":
 		calls = &callList{}
 		Init(constants, asked.State)

@@ -50,6 +50,14 @@ class LockDriver {
   final Map<String, String> unsupported =
       Map.of("TimeOut", "this lock has no clock that a test could set");
 
+  // Actions that your code takes by itself during other steps: List.of("Expire")
+  // Remove them from the actions above, unless this driver can also trigger them.
+  final List<String> internal = List.of();
+
+  // For an action, the others as which it may end: Map.of("Commit", List.of("Abort"))
+  // Remove those from the actions above too.
+  final Map<String, List<String>> mayEndAs = Map.of();
+
   // Resets your code to the initial state. The constants are {"User":["a","b","c"]}
   void init(Map<String, ?> constants, Map<String, ?> state) throws Exception {
     lock = new ReentrantLock(/* fair= */ true);
@@ -227,7 +235,8 @@ class LockDriver {
   static final class OtherThreads {
     // Linux reports a thread as running from the moment another thread wakes it.
     private static final File ALL = new File("/proc/self/task");
-    private static final Pattern OF_JAVA = Pattern.compile("\\((C[12] Comp|GC |G1 |VM P|[XZ]|Shen)");
+    private static final Pattern OF_JAVA =
+        Pattern.compile("\\((C[12] Comp|GC |G1 |VM P|[XZ]|Shen)");
 
     private static final Map<String, RandomAccessFile> FILES = new HashMap<>();
 
@@ -309,13 +318,14 @@ class LockDriver {
       return Map.of("applicable", false, "state", visible());
     } catch (NotWritten e) {
       return Map.of(
-          "adapterError",
-          "this step is not written yet: call your code in LockDriver.java");
+          "adapterError", "this step is not written yet: call your code in LockDriver.java");
     }
     calls.settle();
     Map<String, ?> state = visible();
     return state.isEmpty()
-        ? Map.of("adapterError", "observe returns nothing yet: return your code's state in LockDriver.java")
+        ? Map.of(
+            "adapterError",
+            "observe returns nothing yet: return your code's state in LockDriver.java")
         : Map.of("accepted", accepted, "state", state);
   }
 
@@ -332,7 +342,18 @@ class LockDriver {
       if (request.get("request").equals("hello")) {
         constants = (Map<?, ?>) request.get("constants");
         return Map.of(
-            "lockstep-drive", 1, "name", "LockDriver.java", "actions", actions, "unsupported", unsupported);
+            "lockstep-drive",
+            1,
+            "name",
+            "LockDriver.java",
+            "actions",
+            actions,
+            "unsupported",
+            unsupported,
+            "internal",
+            internal,
+            "mayEndAs",
+            mayEndAs);
       }
       if (request.get("request").equals("init")) {
         calls.end();
@@ -352,7 +373,9 @@ class LockDriver {
   private static boolean isOwn(Throwable e) {
     String own = LockDriver.class.getName();
     List<String> places =
-        Stream.of(e.getStackTrace()).map(at -> at.getClassName() + "." + at.getMethodName()).toList();
+        Stream.of(e.getStackTrace())
+            .map(at -> at.getClassName() + "." + at.getMethodName())
+            .toList();
     if (places.contains(own + ".observe")) {
       // Skip the JDK's frames, for example those of a bad list index.
       places = places.stream().dropWhile(place -> place.startsWith("java.")).toList();

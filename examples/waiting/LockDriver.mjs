@@ -19,6 +19,14 @@ const actions = { Lock: [], Unlock: [], TimeOut: [] };
 // Actions that this driver cannot trigger, with reasons: { Crash: "there are no crashes yet" }
 const unsupported = {};
 
+// Actions that your code takes by itself during other steps: ["Expire"]
+// Remove them from the actions above, unless this driver can also trigger them.
+const internal = [];
+
+// For an action, the others as which it may end: { Commit: ["Abort"] }
+// Remove those from the actions above too.
+const mayEndAs = {};
+
 // Resets your code to the initial state. The constants are {"User":["a","b","c"]}
 function init(constants, state) {
   lock = new Lock();
@@ -211,8 +219,12 @@ let constants;
 async function answer(request) {
   if (request.request === "hello") {
     constants = request.constants;
-    // An adapter need not list its actions.
-    const listed = typeof actions === "undefined" ? {} : { actions };
+    // An adapter may omit each of these declarations.
+    const listed = {
+      actions: typeof actions === "undefined" ? undefined : actions,
+      internal: typeof internal === "undefined" ? undefined : internal,
+      mayEndAs: typeof mayEndAs === "undefined" ? undefined : mayEndAs,
+    };
     return { "lockstep-drive": 1, name: "LockDriver.mjs", ...listed, unsupported };
   }
   if (request.request === "init") {

@@ -35,6 +35,14 @@ class Driver:
 
     # Actions that this driver cannot trigger, with reasons: {"Crash": "there are no crashes yet"}
     unsupported = {}
+
+    # Actions that your code takes by itself during other steps: ["Expire"]
+    # Remove them from the actions above, unless this driver can also trigger them.
+    internal = []
+
+    # For an action, the others as which it may end: {"Commit": ["Abort"]}
+    # Remove those from the actions above too.
+    mayEndAs = {}
     calls = None
 
     # Resets your code to the initial state. The constants are {"User":["a","b","c"]}
@@ -78,10 +86,11 @@ class Driver:
 
 # --------------------------------------------------------------------------------------------------
 
+# The names of the methods. One that is never called may be missing.
 STEPS = {
-    "Lock": Driver.Lock,
-    "Unlock": Driver.Unlock,
-    "TimeOut": Driver.TimeOut,
+    "Lock": "Lock",
+    "Unlock": "Unlock",
+    "TimeOut": "TimeOut",
 }
 
 
@@ -373,8 +382,11 @@ def visible(driver):
 
 
 def step(driver, action, args):
+    method = getattr(Driver, STEPS.get(action, action), None)
+    if method is None:
+        return {"adapterError": f"no method takes {action}: add one, or remove it from actions"}
     try:
-        accepted = run(driver, STEPS[action], driver, *args) is not False
+        accepted = run(driver, method, driver, *args) is not False
     except NotApplicable:
         return {"applicable": False, "state": visible(driver)}
     except NotWritten:
@@ -409,9 +421,10 @@ def main():
                 constants = request["constants"]
                 answer = {"lockstep-drive": 1, "name": "LockDriver.py"}
                 answer.update(unsupported=driver.unsupported)
-                # An adapter need not list its actions.
-                if hasattr(driver, "actions"):
-                    answer.update(actions=driver.actions)
+                # An adapter may omit each of these declarations.
+                for field in ("actions", "internal", "mayEndAs"):
+                    if hasattr(driver, field):
+                        answer[field] = getattr(driver, field)
             elif request["request"] == "init":
                 if driver.calls:
                     driver.calls.end()

@@ -156,7 +156,8 @@ public final class Design {
   }
 
   /**
-   * Returns a design whose validations insert steps that the logs omit.
+   * Returns a design whose validations insert steps that the logs omit. For its drivers, the
+   * actions are {@linkplain Drive#internal internal}, without a limit on the number of steps.
    *
    * @param max the largest number of such steps before an event. If only a larger number explains a
    *     log, the result is inconclusive

@@ -166,7 +166,8 @@ public final class Drive {
    * way. A name may be that of any operator that a step belongs to.
    *
    * <p>These actions need no method. The result has a warning if the code cannot have taken one of
-   * them anywhere. The actions under {@code hidden} in the design's mapping are internal too.
+   * them anywhere. The actions of {@link Design#withHidden}, or else those under {@code hidden} in
+   * the design's mapping, are internal too.
    */
   public Drive internal(String... actions) {
     List<String> names = List.of(actions);
@@ -280,8 +281,7 @@ public final class Drive {
   private Result execute(String verb, Consumer<Settings> plan) {
     Settings settings = new Settings();
     options.andThen(plan).accept(settings);
-    settings.declared =
-        settings.declared.withHidden(Failures.unchecked(() -> design.mapping().hidden().actions()));
+    settings.declared = settings.declared.withHidden(Failures.unchecked(design::hiddenActions));
     settings.steps.ifPresent(settings.request::moreSteps);
     settings.maxLength.ifPresent(settings.request::maxLength);
     Budget budget =

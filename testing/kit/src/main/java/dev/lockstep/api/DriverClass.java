@@ -143,7 +143,8 @@ final class DriverClass {
     for (String action : missing) {
       lines.add(
           ("no method takes the action %s: add an @Action, or call unsupported(\"%s\", reason)%s."
-                  + " If the code takes it by itself, call internal(\"%2$s\")")
+                  + " If the code takes it by itself, call internal(\"%2$s\"). If the method"
+                  + " of another action may end as it, call mayEndAs(thatAction, \"%2$s\")")
               .formatted(tree.signature(action), action, tree.alternatives(action)));
     }
     return "%s does not fit %s:\n  %s"

@@ -176,6 +176,7 @@ class TypedDriverTest {
         .hasMessageContainingAll(
             "did you mean token?",
             "no method takes the action Reset()",
+            "mayEndAs(thatAction, \"Reset\")",
             "it has 1 parameter, but",
             "would not be compared",
             "becomes a java.lang.Thread");

@@ -243,6 +243,13 @@ class UnseenStepsTest {
   }
 
   @Test
+  void the_hidden_actions_of_a_design_are_internal() {
+    Drive drive = TURNSTILE.withHidden(1, "Pass").strict().driver(Barrier::new);
+
+    assertThat(holding(drive.steps(0).run())).contains("13 of 13 steps");
+  }
+
+  @Test
   void an_internal_step_that_the_spec_forbids_is_found_and_shortened() {
     Drive drive = TURNSTILE.driver(() -> new Turnstile(Timing.TOO_EARLY)).internal("Pass");
 

@@ -194,6 +194,11 @@ public final class Definition {
     return SpecWords.strings(sourceWithOptionalConfig());
   }
 
+  /** Returns the hidden actions of the settings, or else those of the mapping. */
+  public Set<String> hiddenActions() throws SpecException, IOException, TraceException {
+    return settings.hidden.isEmpty() ? mapping().hidden().actions() : Set.copyOf(settings.hidden);
+  }
+
   public Mapping mapping() throws SpecException, IOException, TraceException {
     if (settings.mapping.isEmpty()) {
       return Mapping.NONE;

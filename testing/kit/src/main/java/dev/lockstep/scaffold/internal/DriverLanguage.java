@@ -115,6 +115,7 @@ public enum DriverLanguage {
           transient True true try type typeof var void volatile while with yield
           answer constants init Init json main named isOwn observe Observe read step take text unsupported
           visible toString equals hashCode getClass notify notifyAll wait clone finalize
+          actions internal mayEndAs
           """
               .split("\\s+"));
 

@@ -172,6 +172,46 @@ class NewDriverTest {
     }
   }
 
+  /** Returns edits that fill in the declarations. In Python, they also delete a method. */
+  private static Map<String, String> declarations(DriverLanguage language) {
+    return switch (language) {
+      case JS ->
+          Map.of(
+              "internal = []", "internal = [\"Empty\"]",
+              "mayEndAs = {}", "mayEndAs = { Send: [\"pass\"] }");
+      case PYTHON ->
+          Map.of(
+              "internal = []", "internal = [\"Empty\"]",
+              "mayEndAs = {}", "mayEndAs = {\"Send\": [\"pass\"]}",
+              "def Empty(self):\n        raise NotWritten", "");
+      case JAVA ->
+          Map.of(
+              "internal = List.of()", "internal = List.of(\"Empty\")",
+              "mayEndAs = Map.of()", "mayEndAs = Map.of(\"Send\", List.of(\"pass\"))");
+      case GO ->
+          Map.of(
+              "internal = []string{}", "internal = []string{\"Empty\"}",
+              "mayEndAs = map[string][]string{}",
+                  "mayEndAs = map[string][]string{\"Send\": {\"pass\"}}");
+    };
+  }
+
+  @ParameterizedTest
+  @MethodSource("languages")
+  @Tag("ci")
+  void internal_actions_and_endings_are_declared_above_the_line(Language language)
+      throws Exception {
+    assertThat(generateDriver(language.toString()).exitCode()).isEqualTo(ExitCode.OK);
+    Path file = folder.resolve("PostDriver" + language.name().extension());
+    edit(file, declarations(language.name()));
+
+    try (RunningDriver started = RunningDriver.of(language, file)) {
+      assertThat(started.request("{\"request\":\"hello\",\"constants\":{}}"))
+          .containsEntry("internal", "[\"Empty\"]")
+          .containsEntry("mayEndAs", "{\"Send\":[\"pass\"]}");
+    }
+  }
+
   /**
    * Returns edits that add three failures to a driver: a bug in {@code observe}, a step that throws
    * on purpose, and a use of an undefined or uninitialised name.

@@ -177,7 +177,8 @@ public final class Binding {
                     "the adapter does not list " + tree.signature(name) + tree.alternatives(name))
             .collect(Collectors.joining("\n  ")),
         "List each action among the adapter's actions, or as unsupported. If the code takes it by"
-            + " itself, declare it with --hidden.");
+            + " itself, list it as \"internal\" or use --hidden. If another action may end as it,"
+            + " declare that in \"mayEndAs\" or with --may-end-as.");
   }
 
   /** Repeats a failed trial with today's labels, and returns the result if it is the better one. */
