@@ -119,6 +119,31 @@ class UncertainStateTest {
   }
 
   @Test
+  void the_way_to_a_failure_begins_in_an_initial_state_and_marks_the_internal_steps() {
+    class Preheated {
+      @Variable int loaves;
+
+      @Action
+      boolean bake() {
+        return loaves == 0 && ++loaves == 1;
+      }
+
+      @Action
+      boolean open() {
+        loaves *= 3;
+        return false;
+      }
+    }
+    Result result = OVEN.driver(Preheated::new).internal("Heat", "Cool").run();
+
+    result.assertViolated();
+    assertThat(result.toString())
+        .contains("in step 2: [Heat], Bake")
+        .containsPattern("\\(start\\).*hot = FALSE")
+        .containsPattern("Then the spec:\\s+changes nothing");
+  }
+
+  @Test
   void a_view_does_not_excuse_refusing_a_step_that_changes_a_shown_variable() {
     class Lamp {
       boolean lit;

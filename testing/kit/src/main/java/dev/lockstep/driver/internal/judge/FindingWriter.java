@@ -16,6 +16,7 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,9 +27,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the run of one {@link TrialWalk}, and describes the difference with which it ends. */
 final class FindingWriter {
+
+  private static final int MAX_ASSUMED_LINES = 20;
+  private static final int MAX_ASSUMED_STEPS = 12;
 
   private final TrialContext context;
   private final StateSpace space;
@@ -39,6 +46,8 @@ final class FindingWriter {
   /** The candidates at the start and after each call. */
   private final List<List<Candidate>> levels = new ArrayList<>();
 
+  private @Nullable Candidate shown;
+
   FindingWriter(TrialContext context, CodeUnderTest code, List<Candidate> start) {
     this.context = context;
     this.space = context.space();
@@ -47,6 +56,7 @@ final class FindingWriter {
   }
 
   void add(ActionCall call, boolean isRefused, List<Candidate> after) {
+    shown = null;
     calls.add(call);
     levels.add(after);
     if (isRefused) {
@@ -58,26 +68,99 @@ final class FindingWriter {
     return calls;
   }
 
-  /** Returns the calls so far, each with its state on one path that explains all of them. */
-  private List<TraceStep> run() {
-    List<TraceStep> run = new ArrayList<>();
-    Candidate at = current();
-    for (int i = levels.size() - 1; i >= 0; i--) {
-      Set<Candidate> level = new HashSet<>(levels.get(i));
-      while (!level.contains(at)) {
-        at = Objects.requireNonNull(at.parent);
-      }
-      run.add(
-          new TraceStep(
-              i == 0 ? Optional.empty() : Optional.of(calls.get(i - 1)), space.values(at.state)));
+  /**
+   * Shows the path to the candidate from which the spec comes nearest to an observation.
+   *
+   * @param ends candidates that fit the last answer, or follow from one that does
+   * @return the candidate that is shown from now on
+   */
+  Candidate showOriginOfNearest(List<Candidate> ends, SortedMap<Place, LoggedValue> observed) {
+    Set<Candidate> level = new HashSet<>(levels.getLast());
+    Candidate at =
+        Collections.min(
+            ends,
+            Comparator.comparingInt(
+                end -> context.differences(observed, end.state.bounded()).size()));
+    while (at != null && !level.contains(at)) {
+      at = at.parent;
     }
-    return run.reversed();
+    shown = at;
+    return current();
   }
 
   /** Returns the candidate to show. A call usually runs to its end, so that is the farthest one. */
   private Candidate current() {
+    if (shown != null) {
+      return shown;
+    }
     List<Candidate> all = space.hasInternalSteps() ? levels.getLast().reversed() : levels.getLast();
     return all.stream().filter(Candidate::isSound).findFirst().orElse(all.getFirst());
+  }
+
+  /**
+   * Returns an initial state, and the state after each call, on one path that explains them all.
+   */
+  private List<Candidate> path() {
+    List<Candidate> path = new ArrayList<>();
+    Candidate at = current();
+    for (int i = levels.size() - 1; i > 0; i--) {
+      Set<Candidate> level = new HashSet<>(levels.get(i));
+      while (!level.contains(at)) {
+        at = Objects.requireNonNull(at.parent);
+      }
+      path.add(at);
+    }
+    while (at.parent != null) {
+      at = at.parent;
+    }
+    path.add(at);
+    return path.reversed();
+  }
+
+  private List<TraceStep> run() {
+    List<TraceStep> run = new ArrayList<>();
+    for (Candidate at : path()) {
+      run.add(
+          new TraceStep(
+              run.isEmpty() ? Optional.empty() : Optional.of(calls.get(run.size() - 1)),
+              space.values(at.state)));
+    }
+    return run;
+  }
+
+  /** Returns the lines that list the internal steps of the run, by the call that includes them. */
+  private List<String> assumedSteps() {
+    if (!space.hasInternalSteps()) {
+      return List.of();
+    }
+    List<Candidate> path = path();
+    List<String> lines = new ArrayList<>();
+    for (int i = 1; i < path.size(); i++) {
+      describeSteps(path.get(i - 1), path.get(i), "in step " + (i + 1)).ifPresent(lines::add);
+    }
+    describeSteps(path.getLast(), current(), "at the start").ifPresent(lines::add);
+    if (lines.size() > MAX_ASSUMED_LINES) {
+      lines.subList(0, lines.size() - MAX_ASSUMED_LINES).clear();
+      lines.addFirst("  …");
+    }
+    if (!lines.isEmpty()) {
+      lines.addFirst("The way there assumes the internal steps in brackets:");
+    }
+    return lines;
+  }
+
+  private static Optional<String> describeSteps(Candidate from, Candidate to, String where) {
+    List<String> steps = new ArrayList<>();
+    boolean hasInternal = false;
+    for (Candidate at = to; !at.equals(from); at = Objects.requireNonNull(at.parent)) {
+      steps.add(at.isInternal ? "[" + at.call() + "]" : at.call().toString());
+      hasInternal |= at.isInternal;
+    }
+    String first =
+        steps.reversed().stream().limit(MAX_ASSUMED_STEPS).collect(Collectors.joining(", "));
+    return hasInternal
+        ? Optional.of("  " + where + ": " + first + (steps.size() > MAX_ASSUMED_STEPS ? ", …" : ""))
+        : Optional.empty();
   }
 
   Finding wrongStart(SortedMap<Place, LoggedValue> observed, String message) {
@@ -118,6 +201,7 @@ final class FindingWriter {
               + " class without annotations needs a driver that calls it from such methods, and"
               + " shows its state with @Variable.");
     }
+    details.addAll(assumedSteps());
     return new Finding(
         failure.timedOut() ? Kind.TIMED_OUT : Kind.CODE_FAILED,
         run(),
@@ -179,7 +263,7 @@ final class FindingWriter {
         isDisabled ? falseConjunct(call) : Optional.empty(),
         List.copyOf(allowed),
         "",
-        nameRemarks(call),
+        Stream.concat(nameRemarks(call).stream(), assumedSteps().stream()).toList(),
         false,
         outcomes,
         space.aliases().all(),

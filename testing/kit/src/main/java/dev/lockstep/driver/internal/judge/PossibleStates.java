@@ -127,6 +127,13 @@ final class PossibleStates {
     return copy;
   }
 
+  /** Returns the states if the code is known to be in one of the candidates. */
+  PossibleStates only(Candidate candidate) {
+    PossibleStates one = copy(scope);
+    one.candidates = List.of(candidate);
+    return one;
+  }
+
   /** Returns the result of giving up a search that was cut off. */
   PossibleStates withoutCandidates() {
     PossibleStates none = copy(scope);

@@ -526,6 +526,7 @@ public final class TrialWalk {
     ActionCall call = exchange.call();
     SortedMap<Place, LoggedValue> observed = exchange.observed();
     if (!fitting.candidates().isEmpty()) {
+      findings.showOriginOfNearest(fitting.candidates(), observed);
       return Findings.withKind(
           findings.difference(
               Kind.FORBIDDEN, call, statesOf(fitting.candidates()), observed, allowed()),
@@ -534,15 +535,19 @@ public final class TrialWalk {
               + fitting.candidates().getFirst().violation
               + SPEC_FAULT_SUFFIX);
     }
-    List<ModelState> targets = targets(call);
+    List<ModelState> targets = statesOf(targets(possible(), call));
     if (!exchange.isAccepted()) {
       if (possible().fitting(observed).isEmpty()) {
         if (targets.isEmpty()) {
           representation.rejectOtherRepresentation(answer, states());
         }
-        return findings.difference(Kind.CHANGED_BY_REFUSAL, call, states(), observed, allowed());
+        Candidate nearest = findings.showOriginOfNearest(possible().candidates(), observed);
+        return findings.difference(
+            Kind.CHANGED_BY_REFUSAL, call, List.of(nearest.state), observed, allowed());
       }
-      Finding finding = findings.difference(Kind.REFUSED, call, targets, observed, allowed());
+      Finding finding =
+          findings.difference(
+              Kind.REFUSED, call, shownTargets(call, observed), observed, allowed());
       return exchange.reply() == Reply.REFUSED
           ? finding
           : Findings.withKind(finding, Kind.REFUSED, NOT_ASKED);
@@ -559,11 +564,23 @@ public final class TrialWalk {
     }
     representation.rejectUnobservable(targets);
     representation.rejectOtherRepresentation(answer, targets);
-    return findings.difference(Kind.OTHER_STATE, call, targets, observed, allowed());
+    return findings.difference(
+        Kind.OTHER_STATE, call, shownTargets(call, observed), observed, allowed());
+  }
+
+  /** Chooses the state in which the run of a finding ends, and returns a call's targets from it. */
+  private List<ModelState> shownTargets(ActionCall call, SortedMap<Place, LoggedValue> observed)
+      throws SpecException {
+    List<Candidate> all = targets(possible(), call);
+    if (all.isEmpty() || !space.hasInternalSteps()) {
+      return statesOf(all);
+    }
+    return statesOf(targets(possible().only(findings.showOriginOfNearest(all, observed)), call));
   }
 
   /** Returns the states that a call and the internal steps around it can lead to. */
-  private List<ModelState> targets(ActionCall call) throws SpecException {
+  private static List<Candidate> targets(PossibleStates from, ActionCall call)
+      throws SpecException {
     Exchange unobserved =
         new Exchange(
             call,
@@ -571,9 +588,8 @@ public final class TrialWalk {
             Reply.TAKEN,
             List.of(),
             new TreeMap<>());
-    List<Candidate> inside = possible().after(unobserved).candidates();
-    return statesOf(
-        inside.isEmpty() ? possible().copy(LAST_STEP).after(unobserved).candidates() : inside);
+    List<Candidate> inside = from.after(unobserved).candidates();
+    return inside.isEmpty() ? from.copy(LAST_STEP).after(unobserved).candidates() : inside;
   }
 
   /**
@@ -633,7 +649,12 @@ public final class TrialWalk {
     for (ActionCall call : allowed) {
       if (offers.stream().noneMatch(offer -> LoggedCalls.matches(offer, call)) && mustOffer(call)) {
         return Optional.of(
-            findings.difference(Kind.NOT_OFFERED, call, targets(call), new TreeMap<>(), allowed));
+            findings.difference(
+                Kind.NOT_OFFERED,
+                call,
+                shownTargets(call, new TreeMap<>()),
+                new TreeMap<>(),
+                allowed));
       }
     }
     return Optional.empty();
