@@ -94,7 +94,13 @@ public record Change(Operator operator, List<String> path, List<LoggedValue> arg
           return Optional.of(operator);
         }
       }
-      return word.equals("Replace") ? Optional.of(UPDATE) : Optional.empty();
+      // Earlier releases of INRIA's library write these names.
+      return switch (word) {
+        case "Replace" -> Optional.of(UPDATE);
+        case "AddToBag" -> Optional.of(ADD_ELEMENT_TO_BAG);
+        case "RemoveFromBag" -> Optional.of(REMOVE_ELEMENT_FROM_BAG);
+        default -> Optional.empty();
+      };
     }
   }
 

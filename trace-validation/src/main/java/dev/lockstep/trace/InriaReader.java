@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -118,7 +120,7 @@ public final class InriaReader implements TraceSource {
       if (text.isEmpty()) {
         break;
       }
-      Line line = parse(text.get());
+      Line line = parseAtStart(text.get());
       if (lines.leavesOutText() && !isEventOrConstants(text.get())) {
         lines.leaveOut();
         continue;
@@ -184,7 +186,7 @@ public final class InriaReader implements TraceSource {
 
   /** Returns whether a line at the start of the log is an event or gives constants. */
   private boolean isEventOrConstants(String text) throws TraceException {
-    Line line = parse(text);
+    Line line = parseAtStart(text);
     return line.isEvent
         || line.others.values().stream().anyMatch(LoggedValue.Items.class::isInstance);
   }
@@ -199,6 +201,45 @@ public final class InriaReader implements TraceSource {
         unused.add(field);
       }
     }
+  }
+
+  /**
+   * Parses a line before the first event. The line of constants is often the program's whole
+   * configuration, so an array of objects in it need not be a list of changes.
+   */
+  private Line parseAtStart(String text) throws TraceException {
+    try {
+      return parse(text);
+    } catch (TraceException notAnEvent) {
+      return settings(text).orElseThrow(() -> notAnEvent);
+    }
+  }
+
+  /** Reads a line as constants, unless a part of it belongs to an event. */
+  private Optional<Line> settings(String text) {
+    Line line = new Line();
+    try (JsonLine json = new JsonLine(name(), lines.lineNumber(), text)) {
+      json.object("constants", field -> line.others.put(field, unusedOrConstant(json, field)));
+      json.end();
+    } catch (TraceException e) {
+      return Optional.empty();
+    }
+    boolean isEvent =
+        !Collections.disjoint(line.others.keySet(), Set.of("event", "event_args", "clock"))
+            || line.others.values().stream().anyMatch(InriaReader::hasChange);
+    return isEvent ? Optional.empty() : Optional.of(line);
+  }
+
+  /** Returns whether an array has a change, which may lack a field or misspell one. */
+  private static boolean hasChange(LoggedValue value) {
+    return value instanceof LoggedValue.Items items
+        && items.values().stream()
+            .anyMatch(
+                item ->
+                    item instanceof LoggedValue.Fields fields
+                        && (fields.values().containsKey("op")
+                            || fields.values().get("path") instanceof LoggedValue.Items
+                            || fields.values().keySet().equals(Set.of("args"))));
   }
 
   private Line parse(String text) throws TraceException {
