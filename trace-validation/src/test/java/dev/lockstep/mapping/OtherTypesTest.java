@@ -102,11 +102,9 @@ class OtherTypesTest {
           'granted/0':true              | 'granted/n2':true
           'peers':{'n1':true}           | 'peers':[]
           'peers':[0]                   | 'peers':['n2']
-          'peers':1                     | 'peers':['n1','n2']
-          'peers':'n2'                  | 'peers':'[n2]'
+          'peers':1                     | 'peers':'n2'
           'peers':'none'                | 'peers':null
           'ballot':2                    | 'ballot':[2,'n1']
-          'term':[2]                    | 'term':2
           'Marks/0':1                   | 'Marks/1':2
           'Marks':{'0':1}               | 'Marks/2':1
           'Copy/0':1                    | 'Copy/1':2

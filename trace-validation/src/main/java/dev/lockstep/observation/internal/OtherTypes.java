@@ -38,7 +38,9 @@ final class OtherTypes {
           ? !history.mayBe(logged::matches)
           : !mayHaveType(logged, history) && history.mayBe(OtherTypes::showsType);
     }
-    if (hasOtherNesting(logged, value) && !mayHaveNesting(logged, history)) {
+    if (ValueParts.isCompound(value)
+        && maySummarise(logged)
+        && !mayBeSingleValue(logged, history)) {
       return true;
     }
     // A spec that spells out a name does not also encode it as a number, even if the name is rare.
@@ -50,25 +52,22 @@ final class OtherTypes {
   }
 
   /**
-   * Returns whether one value is a single one and the other a collection. The single value may then
-   * be the only element, but also a size, a maximum or a summary.
+   * Returns whether a single value may summarise a collection, as its size does, or a word for its
+   * absence. Any other text is a printed list, which may have one element.
    */
-  private static boolean hasOtherNesting(LoggedValue logged, TlaValue value) {
-    return switch (logged) {
-      case LoggedValue.Nothing ignored -> false;
-      case LoggedValue.Items ignored -> !ValueParts.isCompound(value);
-      case LoggedValue.Fields ignored -> !ValueParts.isCompound(value);
-      case LoggedValue.Text(String text) when PRINTED.matcher(text).find() -> false;
-      default -> ValueParts.isCompound(value);
-    };
+  private static boolean maySummarise(LoggedValue logged) {
+    return logged instanceof LoggedValue.Whole
+        || logged instanceof LoggedValue.Truth
+        || (logged instanceof LoggedValue.Text text
+            && ValueParts.isNone(TlaValue.of(text.value())));
   }
 
-  private static boolean mayHaveNesting(LoggedValue logged, PartHistory history) {
+  private static boolean mayBeSingleValue(LoggedValue logged, PartHistory history) {
     return history.mayBe(
         one ->
             ValueParts.isNone(one)
                 ? isSentinel(logged)
-                : !hasOtherNesting(logged, one) && haveOneType(logged, one));
+                : !ValueParts.isCompound(one) && haveOneType(logged, one));
   }
 
   private static boolean mayHaveType(LoggedValue logged, PartHistory history) {
