@@ -1223,15 +1223,17 @@ class TlcFaultsTest extends SmallModelTestBase {
         VARIABLE x
         Init == x \\in Few
         Next == x' \\in Many
-        Wide == Permutations(Many)
-        Narrow == Permutations(Few)
+        Symmetry == Permutations(%s)
         """;
-    String config = STEPS + " CONSTANTS Few = {a, b} Many = {a, b, c, d, e, f, g, h, i, j, k, l}";
+    String config =
+        STEPS
+            + " CONSTANTS Few = {a, b} Many = {a, b, c, d, e, f, g, h, i, j, k, l} SYMMETRY"
+            + " Symmetry";
 
-    try (Spec spec = Spec.load(source(model, config + " SYMMETRY Wide"))) {
+    try (Spec spec = Spec.load(source(model.formatted("Many"), config))) {
       assertThat(spec.initialStates()).hasSize(2);
     }
-    try (Spec spec = Spec.load(source(model, config + " SYMMETRY Narrow"))) {
+    try (Spec spec = Spec.load(source(model.formatted("Few"), config))) {
       List<SpecState> states = spec.initialStates();
       assertThat(states.getFirst()).isNotEqualTo(states.getLast());
       assertThat(states.getFirst().fingerprint()).isEqualTo(states.getLast().fingerprint());

@@ -22,10 +22,12 @@ final class DeferredSymmetry {
       instruction = "getSymmetryPerms",
       in = {"tlc2.tool.TLCStateMut.setTool", "tlc2.tool.TLCStateMutExt.setTool"})
   static IMVPerm @Nullable [] permutations(ITool tool) {
-    boolean isDeferred =
-        ((Tool) tool).getResolver() instanceof LoadingPurpose loading
-            && !loading.isForSearch()
-            && ModelValue.mvs.length > MAX_MODEL_VALUES;
-    return isDeferred ? null : tool.getSymmetryPerms();
+    return appliesTo((Tool) tool) ? null : tool.getSymmetryPerms();
+  }
+
+  static boolean appliesTo(Tool tool) {
+    return tool.getResolver() instanceof LoadingPurpose loading
+        && !loading.isForSearch()
+        && ModelValue.mvs.length > MAX_MODEL_VALUES;
   }
 }

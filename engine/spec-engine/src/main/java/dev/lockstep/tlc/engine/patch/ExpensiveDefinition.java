@@ -21,8 +21,14 @@ final class ExpensiveDefinition {
   /** TLC passes the name of a constant here if the configuration replaces that constant. */
   @Before("tlc2.tool.impl.WorkerValue.demux(OpDefEvaluator, SemanticNode, OpDefNode)")
   static @Nullable Object evaluate(Object tool, SemanticNode name, OpDefNode definition) {
+    FastTool loading = (FastTool) tool;
+    if (definition.getName().toString().equals(loading.getModelConfig().getSymmetry())
+        && DeferredSymmetry.appliesTo(loading)) {
+      // TLC leaves a definition that fails unevaluated until it is used.
+      throw new IllegalStateException(definition.getName() + " is deferred");
+    }
     return ExpensiveConstants.evaluateWhileLoading(
-        (FastTool) tool, definition, /* mayDefer= */ name instanceof OpDefNode);
+        loading, definition, /* mayDefer= */ name instanceof OpDefNode);
   }
 
   /** Gives the tool its modules, which the translation needs, before TLC would do so. */
