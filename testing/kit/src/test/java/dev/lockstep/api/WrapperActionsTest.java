@@ -71,6 +71,33 @@ class WrapperActionsTest {
   }
 
   @Test
+  void an_action_with_a_branch_of_its_own_may_take_the_step_of_the_action_that_it_applies() {
+    class Parking {
+      int at;
+
+      boolean set(int k) {
+        boolean isNew = at != k;
+        at = k;
+        return isNew;
+      }
+
+      boolean park() {
+        return set(0);
+      }
+    }
+    class Overshooting extends Parking {
+      @Override
+      boolean park() {
+        return set(at == 2 ? 1 : 0);
+      }
+    }
+    Design design = Design.of("binding/Park.tla");
+
+    design.drive(Parking::new).assertHolds();
+    design.drive(Overshooting::new).assertViolated();
+  }
+
+  @Test
   void a_method_that_does_not_fit_its_wrapper_is_named_as_uncalled() {
     class Other extends Plain {
       void reset(boolean hard) {}

@@ -13,6 +13,7 @@ import dev.lockstep.kit.internal.LoggedCalls;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecStep;
 import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
@@ -413,7 +414,7 @@ public final class TrialWalk {
   /** Throws a finding, unless the code has used a freedom or may have left the bounds. */
   private void checkUnexplained(Exchange exchange, Answer answer, PossibleStates next)
       throws FindingException, DriverException, SpecException {
-    if (next.candidates().isEmpty() && usesFreedom(exchange)) {
+    if (next.candidates().isEmpty() && (usesFreedom(exchange) || tookInnerStep(exchange))) {
       return;
     }
     PossibleStates wide = next.isComplete() ? next : possible().copy(LAST_STEP).after(exchange);
@@ -436,6 +437,27 @@ public final class TrialWalk {
     } else if (!wide.candidates().isEmpty() || !isBehindFixedBound(exchange)) {
       throw new FindingException(describe(exchange, answer, wide));
     }
+  }
+
+  /**
+   * Returns whether an accepted call fits a step that belongs to its action, but that is labelled
+   * with an action inside it. The paths take that step through the inner action's method.
+   */
+  private boolean tookInnerStep(Exchange exchange) throws SpecException {
+    if (!exchange.isAccepted()) {
+      return false;
+    }
+    for (ModelState state : statesAtNextCall()) {
+      for (SpecStep step : context.model().unbounded().successors(state.unbounded)) {
+        // The first call is the next-state relation, to which every step belongs.
+        if (!step.action().name().equals(exchange.call().name())
+            && step.calls().lastIndexOf(exchange.call()) > 0
+            && context.differences(exchange.observed(), step.target()).isEmpty()) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private boolean usesFreedom(Exchange exchange) throws SpecException {
