@@ -77,7 +77,7 @@ public final class Calls implements AutoCloseable {
   private static final String HOW_TO_READ =
       ". If this is expected, read it with Calls.failed or Calls.result";
 
-  /** How long {@link #close} waits for threads that stay busy. */
+  /** The time for which {@link #close} waits for threads that stay busy. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
   private final Map<String, WatchedTask<?>> calls = new LinkedHashMap<>();

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that reports its failure, and whether somebody has read it. A plain future keeps an
+ * A task that reports its failure, and whether the failure has been read. A plain future keeps an
  * exception to itself. This class is thread-safe.
  */
 class WatchedTask<V> extends FutureTask<V> {

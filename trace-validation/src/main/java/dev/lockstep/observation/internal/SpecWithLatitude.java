@@ -6,7 +6,6 @@ import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
-import dev.lockstep.tlc.Atoms;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -19,7 +18,6 @@ import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -171,53 +169,8 @@ public final class SpecWithLatitude extends ForwardingSpec {
   }
 
   @Override
-  public List<SpecState> initialStates() throws SpecException {
-    return reference.initialStates();
-  }
-
-  @Override
   public boolean isBeyondBounds(SpecState state, ActionCall call) throws SpecException {
     return reference.isBeyondBounds(state, call);
-  }
-
-  @Override
-  public boolean withinConstraints(SpecState state) throws SpecException {
-    return reference.withinConstraints(state);
-  }
-
-  @Override
-  public boolean withinConstraints(SpecState from, SpecState target) throws SpecException {
-    return reference.withinConstraints(from, target);
-  }
-
-  @Override
-  public SpecState state(Map<String, TlaValue> values) {
-    return reference.state(values);
-  }
-
-  @Override
-  public long fingerprint(TlaValue value) {
-    return reference.fingerprint(value);
-  }
-
-  @Override
-  public TlaValue evaluate(String name, SpecState state) throws SpecException {
-    return reference.evaluate(name, state);
-  }
-
-  @Override
-  public boolean holds(String name, SpecState state) throws SpecException {
-    return reference.holds(name, state);
-  }
-
-  @Override
-  public boolean holds(String name, SpecState from, SpecState to) throws SpecException {
-    return reference.holds(name, from, to);
-  }
-
-  @Override
-  public Atoms atoms(List<TlaValue> atoms) {
-    return reference.atoms(atoms);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.internal.forwarding;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
+import dev.lockstep.tlc.Atoms;
 import dev.lockstep.tlc.Exercise;
 import dev.lockstep.tlc.Interchangeable;
 import dev.lockstep.tlc.Part;
@@ -21,13 +22,14 @@ import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.sessions.Requirements;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * A base class for a spec that forwards some queries to another spec. It forwards the queries that
- * only TLC answers, namely queries about the text of the spec and queries that are rarely needed.
+ * A base class for a spec that computes its own steps, and forwards the other queries to another
+ * spec.
  */
 public abstract class ForwardingSpec implements InspectableSpec {
 
@@ -177,6 +179,51 @@ public abstract class ForwardingSpec implements InspectableSpec {
   @Override
   public List<SpecMutation> mutations() {
     return reference.mutations();
+  }
+
+  @Override
+  public List<SpecState> initialStates() throws SpecException {
+    return reference.initialStates();
+  }
+
+  @Override
+  public boolean withinConstraints(SpecState state) throws SpecException {
+    return reference.withinConstraints(state);
+  }
+
+  @Override
+  public boolean withinConstraints(SpecState from, SpecState target) throws SpecException {
+    return reference.withinConstraints(from, target);
+  }
+
+  @Override
+  public SpecState state(Map<String, TlaValue> values) {
+    return reference.state(values);
+  }
+
+  @Override
+  public long fingerprint(TlaValue value) {
+    return reference.fingerprint(value);
+  }
+
+  @Override
+  public TlaValue evaluate(String name, SpecState state) throws SpecException {
+    return reference.evaluate(name, state);
+  }
+
+  @Override
+  public boolean holds(String name, SpecState state) throws SpecException {
+    return reference.holds(name, state);
+  }
+
+  @Override
+  public boolean holds(String name, SpecState from, SpecState to) throws SpecException {
+    return reference.holds(name, from, to);
+  }
+
+  @Override
+  public Atoms atoms(List<TlaValue> atoms) {
+    return reference.atoms(atoms);
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.lockstep.tlc.engine.internal.names;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.ActionExplanation;
 import dev.lockstep.tlc.ActionFilter;
-import dev.lockstep.tlc.Atoms;
 import dev.lockstep.tlc.Exercise;
 import dev.lockstep.tlc.Sketch;
 import dev.lockstep.tlc.Spec;
@@ -331,50 +330,5 @@ final class LabelledSpec extends ForwardingSpec implements CrossCheckedSpec {
     int count = Math.min(membership.parameters(call.name()).size(), call.arguments().size());
     return reference.parts(
         from, new ActionCall(call.name(), call.arguments().subList(0, count)), to);
-  }
-
-  @Override
-  public List<SpecState> initialStates() throws SpecException {
-    return reference.initialStates();
-  }
-
-  @Override
-  public boolean withinConstraints(SpecState state) throws SpecException {
-    return reference.withinConstraints(state);
-  }
-
-  @Override
-  public boolean withinConstraints(SpecState from, SpecState target) throws SpecException {
-    return reference.withinConstraints(from, target);
-  }
-
-  @Override
-  public SpecState state(Map<String, TlaValue> values) {
-    return reference.state(values);
-  }
-
-  @Override
-  public long fingerprint(TlaValue value) {
-    return reference.fingerprint(value);
-  }
-
-  @Override
-  public TlaValue evaluate(String name, SpecState state) throws SpecException {
-    return reference.evaluate(name, state);
-  }
-
-  @Override
-  public boolean holds(String name, SpecState state) throws SpecException {
-    return reference.holds(name, state);
-  }
-
-  @Override
-  public boolean holds(String name, SpecState from, SpecState to) throws SpecException {
-    return reference.holds(name, from, to);
-  }
-
-  @Override
-  public Atoms atoms(List<TlaValue> atoms) {
-    return reference.atoms(atoms);
   }
 }
