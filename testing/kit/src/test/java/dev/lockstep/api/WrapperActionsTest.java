@@ -71,7 +71,7 @@ class WrapperActionsTest {
   }
 
   @Test
-  void an_action_with_a_branch_of_its_own_may_take_the_step_of_the_action_that_it_applies() {
+  void an_action_with_a_branch_of_its_own_also_takes_the_steps_of_the_action_that_it_applies() {
     class Parking {
       int at;
 
@@ -91,10 +91,43 @@ class WrapperActionsTest {
         return set(at == 2 ? 1 : 0);
       }
     }
+    class Refusing extends Parking {
+      @Override
+      boolean park() {
+        return at == 1 && set(0);
+      }
+    }
     Design design = Design.of("binding/Park.tla");
 
+    design.drive(Refusing::new).assertViolated();
+    design.driver(Parking::new).replay("Set(2); Park; Set(1)").assertHolds();
     design.drive(Parking::new).assertHolds();
     design.drive(Overshooting::new).assertViolated();
+  }
+
+  @Test
+  void an_action_may_take_a_step_that_only_an_action_inside_it_is_asked_for() {
+    class Parking {
+      @Variable int at;
+
+      @Action
+      boolean set(int k) {
+        boolean isNew = at != k;
+        at = k;
+        return isNew;
+      }
+
+      @Action
+      boolean park() {
+        return set(0);
+      }
+
+      @Action
+      boolean leave() {
+        return at == 0 && set(2);
+      }
+    }
+    Design.of("binding/Park.tla").withConfig("ParkInside.cfg").drive(Parking::new).assertHolds();
   }
 
   @Test

@@ -137,7 +137,7 @@ public interface ActionNames {
    * </ol>
    *
    * <p>If the relation also reaches that name outside the other names, as it reaches {@code Set}
-   * beside {@code Reset == Set(0)}, then a name around it that is no released label takes the step.
+   * beside {@code Reset == Set(0)}, then a name around it takes the step.
    *
    * <p>A step that belongs to none of the names keeps its label. A step of {@code A /\ B} is
    * returned under both names if both are given.

@@ -188,15 +188,11 @@ final class Labelling {
     }
   }
 
-  /**
-   * Returns whether a call may take the steps of the actions that it applies. A released label does
-   * not, because existing drivers expect it to stand only for its other branches.
-   */
+  /** Returns whether a call may take the steps of the actions that it applies. */
   private boolean mayWrap(Stop stop) {
     return stop.node() != null
         && given.containsKey(stop.name())
-        && !stop.name().equals(membership.complete.rootName())
-        && !releasedLabels.contains(stop.name());
+        && !stop.name().equals(membership.complete.rootName());
   }
 
   /** Returns the index of the stop that takes the steps of a given name, which may be its own. */
