@@ -38,6 +38,12 @@ public final class ReadCheck {
   /** The first reason for each action whose steps without an effect do not count as tested. */
   private final SortedMap<String, String> doubts = new TreeMap<>();
 
+  /** The apparent reads that change a variable which a {@code VIEW} hides from the graph. */
+  private final Set<ActionCall> hiddenWrites = new HashSet<>();
+
+  /** The apparent reads that were refused where they change no variable, not even a hidden one. */
+  private final Set<ActionCall> idleRefusals = new LinkedHashSet<>();
+
   /** Creates a check that learns the reads from the steps that are taken. */
   public ReadCheck() {
     reads = new LinkedHashSet<>();
@@ -57,13 +63,44 @@ public final class ReadCheck {
    * Records that the code changed nothing, and accepted a forbidden step or refused an allowed one.
    */
   public void recordDeviation(ActionCall call, boolean isAccepted) {
+    recordDeviation(call, isAccepted, reads.contains(call));
+  }
+
+  private void recordDeviation(ActionCall call, boolean isAccepted, boolean isRead) {
     String action = call.name();
     (isAccepted ? acceptedThoughForbidden : refusedThoughAllowed).add(action);
-    if (reads.contains(call)
+    if (isRead
         || (acceptedThoughForbidden.contains(action) && refusedThoughAllowed.contains(action))) {
       doubts.computeIfAbsent(action, first -> describe(call, isAccepted));
     }
     deviations.computeIfAbsent(action, first -> describe(call, isAccepted));
+  }
+
+  /** Returns whether a call changes no state of the graph. */
+  boolean looksLikeRead(ActionCall call) {
+    return reads.contains(call);
+  }
+
+  void recordHiddenWrite(ActionCall call) {
+    hiddenWrites.add(call);
+  }
+
+  /**
+   * Records a refusal of an apparent read that is right if the call proves to be a hidden write.
+   */
+  void recordIdleRefusal(ActionCall call) {
+    idleRefusals.add(call);
+    recordDeviation(call, /* isAccepted= */ false, /* isRead= */ false);
+  }
+
+  private SortedMap<String, String> allDoubts() {
+    SortedMap<String, String> all = new TreeMap<>(doubts);
+    for (ActionCall call : idleRefusals) {
+      if (!hiddenWrites.contains(call)) {
+        all.putIfAbsent(call.name(), describe(call, /* isAccepted= */ false));
+      }
+    }
+    return all;
   }
 
   private static String describe(ActionCall call, boolean isAccepted) {
@@ -87,11 +124,11 @@ public final class ReadCheck {
 
   /** Returns the actions whose steps without an effect do not count as tested. */
   public Set<String> unconfirmedActions() {
-    return doubts.keySet();
+    return allDoubts().keySet();
   }
 
   public List<Diagnostic> warnings() {
-    return doubts.entrySet().stream()
+    return allDoubts().entrySet().stream()
         .map(
             doubt ->
                 DriveCode.UNCONFIRMED_READ.with(

@@ -366,6 +366,12 @@ public final class TrialWalk {
   /** Returns what an answer that the spec explains amounts to, and counts it for the warnings. */
   private StepOutcome classify(Exchange exchange, PossibleStates next) throws SpecException {
     ActionCall call = exchange.call();
+    boolean isIdle =
+        context.reads().looksLikeRead(call) && context.model().spec().reduction().view();
+    if (isIdle && changesVariable(call)) {
+      context.reads().recordHiddenWrite(call);
+      isIdle = false;
+    }
     if (next.hasTakenStep()) {
       if (exchange.isAccepted()) {
         context.takenActions().add(call.name());
@@ -384,12 +390,28 @@ public final class TrialWalk {
       requiring += context.isRequired(candidate.state, call) ? 1 : 0;
     }
     if (requiring == possible().closure().size()) {
-      context.reads().recordDeviation(call, /* isAccepted= */ false);
+      if (isIdle) {
+        context.reads().recordIdleRefusal(call);
+      } else {
+        context.reads().recordDeviation(call, /* isAccepted= */ false);
+      }
     }
     if (requiring > 0) {
       return StepOutcome.WITHOUT_EFFECT;
     }
     return exchange.reply() == Reply.REFUSED ? StepOutcome.REFUSED : StepOutcome.NOT_APPLICABLE;
+  }
+
+  /** Returns whether a call may now change a variable, even if the {@code VIEW} hides it. */
+  private boolean changesVariable(ActionCall call) throws SpecException {
+    for (Candidate candidate : possible().closure()) {
+      for (Transition step : context.space().steps(candidate.state, call)) {
+        if (!step.reached.equals(candidate.state.unbounded)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private void recordAnswer(Optional<ActionCall> call, Answer answer, PossibleStates after)
