@@ -86,6 +86,49 @@ class NeverAllowedCallsTest {
   }
 
   @Test
+  void an_error_in_such_a_call_is_a_failure() {
+    class Asserting extends Till {
+      @Action("Void")
+      void cancel(String who) {
+        throw new AssertionError(who);
+      }
+    }
+    driver(Asserting::new).run().assertViolated();
+    driver(Asserting::new).walk().assertViolated();
+  }
+
+  @Test
+  void an_action_that_is_disabled_for_any_arguments_is_left_untried_with_a_warning() {
+    class Spilling extends Till {
+      @Action
+      void spill(int n) {
+        paid = n;
+      }
+
+      @Action
+      void rob(int n) {
+        paid = n;
+      }
+    }
+    Result result = driver(Spilling::new).run();
+
+    result.assertHolds();
+    assertThat(result.warnings().toString()).contains("has no step of", "Spill", "Rob");
+    driver(Spilling::new).walk().assertHolds();
+  }
+
+  @Test
+  void an_action_is_tried_if_a_guard_rejects_its_literal_argument() {
+    class Erasing extends Till {
+      @Action
+      void erase(String who) {
+        paid = 0;
+      }
+    }
+    driver(Erasing::new).run().assertViolated();
+  }
+
+  @Test
   void a_disabled_action_without_parameters_is_left_untried_with_a_warning() {
     class Jamming extends Till {
       @Action

@@ -36,6 +36,7 @@ public interface ActionNames {
    * @param isPrincipal whether it is a label or encloses one. The other operators occur only inside
    *     labelled actions, as helpers or as branches
    * @param isDisabled whether the configuration rules out all of its steps
+   * @param isDisabledForAnyArguments whether it would do so for any other arguments and choices too
    * @param onlyStutters whether its formula allows no step that changes a variable, apart from an
    *     update beside the stuttering half of {@code [A]_v}
    */
@@ -49,6 +50,7 @@ public interface ActionNames {
       boolean isReleasedLabel,
       boolean isPrincipal,
       boolean isDisabled,
+      boolean isDisabledForAnyArguments,
       boolean onlyStutters) {}
 
   /**

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * a transfer to oneself. They test the code's checks of its arguments.
  *
  * <p>An action without any allowed call is tried only if the code names it, since other code need
- * not know an action that the configuration disables. This class is not thread-safe.
+ * not know an action that the configuration disables. If the configuration disables it whatever its
+ * arguments are, there is no check of arguments to test. This class is not thread-safe.
  */
 public final class OfferedSteps {
 
@@ -77,11 +78,21 @@ public final class OfferedSteps {
 
   /** Includes an action that the code can be asked to take, even if no state allows it. */
   public void include(String action) {
+    if (!allowedActions.contains(action)
+        && !mayEndAsAnother.test(action)
+        && isSwitchedOff(action)) {
+      return;
+    }
     ActionRules rules = rules(new ActionCall(action, List.of()));
     if ((mayEndAsAnother.test(action) || !rules.onlyIfAllowed())
         && spec.actions().getOrDefault(action, List.of()).size() > rules.outputs().size()) {
       actions.add(action);
     }
+  }
+
+  private boolean isSwitchedOff(String action) {
+    ActionNames.Operator operator = ActionNames.of(spec).operators().get(action);
+    return operator != null && operator.isDisabledForAnyArguments();
   }
 
   /** Records a call that some state allows, and that the code can be asked to take. */

@@ -179,7 +179,7 @@ public final class JavaImplementation implements CodeUnderTest {
       return ask(used, call.name(), arguments);
     } catch (DriverException | AdapterException | InterruptedException e) {
       throw e;
-    } catch (Exception | AssertionError e) {
+    } catch (Exception e) {
       if (isAdapterError(e)) {
         return Reply.NOT_APPLICABLE;
       }

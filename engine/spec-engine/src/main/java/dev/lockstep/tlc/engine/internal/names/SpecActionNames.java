@@ -189,6 +189,7 @@ public final class SpecActionNames implements ActionNames {
         }
       }
     }
+    BitSet possible = possibleForSomeArguments();
     SortedMap<String, Operator> all = new TreeMap<>();
     membership
         .scan
@@ -207,8 +208,24 @@ public final class SpecActionNames implements ActionNames {
                         labelling.releasedLabels.contains(name),
                         !isSecondary(name),
                         !enabled.contains(name),
+                        !enabled.contains(name) && !possible.get(membership.scan.numberOf(name)),
                         enabled.contains(name) && !changing.contains(name))));
     return Collections.unmodifiableSortedMap(all);
+  }
+
+  /** Returns the operators that could have a step if they were given other arguments. */
+  private BitSet possibleForSomeArguments() {
+    OperatorScan.Entry top = membership.scan.entries().get(root());
+    Effect whole =
+        top == null || top.body == null
+            ? null
+            : StaticEffects.forAnyArguments(membership).of(List.of(top.body), new BitSet());
+    BitSet possible = new BitSet();
+    if (whole != null) {
+      possible.or(whole.reached());
+      possible.set(membership.scan.numberOf(root()));
+    }
+    return possible;
   }
 
   /** Returns whether the label of a leaf is an action of its own that stands beside [A]_v. */

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.OpApplNode;
@@ -68,6 +69,7 @@ final class StaticEffects {
   private final OperatorScan scan;
   private final Set<String> variables;
   private final boolean usesConstants;
+  private boolean bindsArguments = true;
   private int remaining = MAX_BINDINGS;
 
   /**
@@ -83,6 +85,13 @@ final class StaticEffects {
     this.usesConstants = usesConstants;
   }
 
+  /** Returns an analysis that considers the configuration, but no arguments and no choices. */
+  static StaticEffects forAnyArguments(StepMembership membership) {
+    StaticEffects effects = new StaticEffects(membership, /* usesConstants= */ true);
+    effects.bindsArguments = false;
+    return effects;
+  }
+
   /**
    * Returns the effect of a conjunction, or null if it is impossible.
    *
@@ -95,7 +104,7 @@ final class StaticEffects {
   /** Returns the contexts for the body of a quantifier. They bind its names if that is cheap. */
   List<Context> bindings(OpApplNode quantifier, Context context) {
     List<ContextualFormula> instances =
-        usesConstants && remaining > 0
+        usesConstants && bindsArguments && remaining > 0
             ? new ContextualFormula(quantifier, context)
                 .instances(tool, MAX_BINDINGS_OF_ONE_QUANTIFIER)
             : null;
@@ -170,9 +179,18 @@ final class StaticEffects {
       effect =
           call.definition().getInRecursive()
               ? unknown(formula)
-              : of(call.body(), excluded, depth + 1);
+              : of(body(formula, call.body()), excluded, depth + 1);
     }
     return effect == null ? null : effect.and(new Effect(Set.of(), Set.of(), names));
+  }
+
+  /** Returns the body of a call. Its parameters stay bound if one of them stands for an action. */
+  private Formula body(Formula call, Formula bound) {
+    return bindsArguments
+            || Stream.of(((OpApplNode) call.node()).getArgs())
+                .anyMatch(argument -> scan.contents(call.part(argument)) != null)
+        ? bound
+        : bound.part(bound.node(), call.context());
   }
 
   private Effect unknown(Formula formula) {
