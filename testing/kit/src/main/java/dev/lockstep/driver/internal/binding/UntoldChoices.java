@@ -119,7 +119,7 @@ public final class UntoldChoices {
             .formatted(action, names)
         + (code.typed().isPresent()
             ? ("Give the method a parameter for %s. If the code is meant to choose, name the choice"
-                   + " in @Action(returns = ...), or add \"_\" to the choices of its @Action")
+                    + " in @Action(returns = ...), or add \"_\" to the choices of its @Action")
                 .formatted(names)
             : ("Put \"%s\": [%s] among the adapter's actions to receive further arguments. If the"
                     + " code is meant to choose, list \"_\" instead")
