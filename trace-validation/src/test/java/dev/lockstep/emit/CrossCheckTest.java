@@ -101,7 +101,10 @@ class CrossCheckTest {
         // A random mistake may change only the representation, which has no verdict to compare.
         assertThat(e).hasMessageContaining("so there is no verdict");
       } catch (CannotEmitException e) {
-        assertThat(e).hasMessageMatching(".*(an earlier one writes|in another order).*");
+        // A surplus argument stands for a choice of the action, which a module cannot express.
+        assertThat(e)
+            .hasMessageMatching(
+                ".*(an earlier one writes|in another order|the values that \\w+ chooses).*");
       }
     }
     return runs;
