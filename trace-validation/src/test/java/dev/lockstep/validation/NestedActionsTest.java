@@ -65,6 +65,27 @@ class NestedActionsTest {
   }
 
   @Test
+  void an_action_of_its_own_does_not_name_the_steps_of_another_that_uses_it() throws Exception {
+    String module =
+        """
+        ---- MODULE Page ----
+        VARIABLES text, saved
+        Init == text = 0 /\\ saved = TRUE
+        Write(v) == text' = v
+        Draft(v) == Write(v) /\\ saved' = FALSE
+        Recover == ~saved /\\ UNCHANGED <<text, saved>>
+        Next == Recover \\/ \\E v \\in {1} : Draft(v) \\/ (Write(v) /\\ UNCHANGED saved)
+        ====
+        """;
+    try (Spec spec = Spec.load(TestSpec.source(module, "INIT Init NEXT Next"))) {
+      assertThat(Logs.validate(spec, List.of(event("Draft", 1), event("Recover"))).verdict())
+          .isEqualTo(Verdict.HOLDS);
+      assertThat(Logs.validate(spec, List.of(event("Write", 1), event("Recover"))).verdict())
+          .isEqualTo(Verdict.VIOLATED);
+    }
+  }
+
+  @Test
   void a_log_may_name_any_operator_that_produces_a_step() throws Exception {
     assertThat(Logs.validate(SPEC, RUN).verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(

@@ -62,6 +62,9 @@ public final class StepMembership {
   /** The relation in which a filter finds only what it does not find in the spec's own tree. */
   private final NextRelation remainder;
 
+  /** The numbers of the names that label a whole leaf by the released rules. */
+  private final BitSet ownLabels = new BitSet();
+
   private final List<String> hiddenNames;
   private final SortedMap<String, List<String>> actions = new TreeMap<>();
 
@@ -94,6 +97,12 @@ public final class StepMembership {
     this.remainder = new NextRelation(next, rest, scan.names());
     this.hiddenNames =
         rest == null ? List.of() : rest.names().stream().mapToObj(scan.names()::get).toList();
+    next.forEachLeaf(
+        (label, leaf) -> {
+          if (isNamedAction(leaf, label)) {
+            ownLabels.set(scan.numberOf(label));
+          }
+        });
     actions.putAll(next.parameters());
     hiddenNames.forEach(name -> actions.putIfAbsent(name, parameters(name)));
     this.choiceViews = new ChoiceViews(this);
@@ -108,6 +117,25 @@ public final class StepMembership {
     choices.retainAll(contents.choices());
     choices.addAll(contents.choices());
     return List.copyOf(choices);
+  }
+
+  private boolean isNamedAction(Leaf leaf, String label) {
+    return leaf.releasedDepth() == Leaf.RELEASED && !spec.next().isRoot(label);
+  }
+
+  /**
+   * Returns the calls to look for in a leaf. An action that another action merely uses does not
+   * name that action's steps, because a log has to be able to tell the two apart.
+   */
+  private Wanted wantedIn(Leaf leaf, NextRelation.Path path, BitSet selected, ActionFilter filter) {
+    BitSet names = (BitSet) selected.clone();
+    String label = path.action().name();
+    if (isNamedAction(leaf, label)) {
+      names.andNot(ownLabels);
+      int own = scan.numberOf(label);
+      names.set(own, selected.get(own));
+    }
+    return new Wanted(names, filter, Map.of());
   }
 
   List<String> parameters(String name) {
@@ -213,14 +241,14 @@ public final class StepMembership {
       return direct;
     }
     TLCState from = spec.toInterpreted(state).state();
-    Wanted wanted = new Wanted(remainder.select(filter).wanted(), filter, Map.of());
+    BitSet selected = remainder.select(filter).wanted();
     Set<SpecState> known = new HashSet<>();
     direct.forEach(step -> known.add(step.target()));
     Set<SpecStep> steps = new LinkedHashSet<>(direct);
     NextRelation.Visitor visitor =
         (leaf, context, path) -> {
           List<Formula> conjuncts = Formula.conjuncts(leaf, context);
-          StepTracer tracer = new StepTracer(this, wanted, from);
+          StepTracer tracer = new StepTracer(this, wantedIn(leaf, path, selected, filter), from);
           for (InterpretedState found : spec.targets(from, leaf.action(), context, path)) {
             SpecState target = adopt.apply(state, found);
             if (known.contains(target)) {
@@ -263,7 +291,7 @@ public final class StepMembership {
     List<ActionExplanation> all = new ArrayList<>(direct);
     Set<String> explained = new HashSet<>();
     direct.forEach(explanation -> explained.add(explanation.call().name()));
-    Wanted wanted = new Wanted(remainder.select(filter).wanted(), filter, Map.of());
+    BitSet selected = remainder.select(filter).wanted();
     remainder.walk(
         state,
         filter,
@@ -275,7 +303,9 @@ public final class StepMembership {
               .filter(call -> filter.wants(call.name(), call.arguments()))
               .forEach(call -> routes.add(new RouteFinder.Route(call, conjuncts)));
           if (routes.isEmpty()) {
-            new RouteFinder(this, wanted, state, MAX_EXPLAINED, routes::add).find(conjuncts);
+            new RouteFinder(
+                    this, wantedIn(leaf, path, selected, filter), state, MAX_EXPLAINED, routes::add)
+                .find(conjuncts);
           }
           for (RouteFinder.Route route : routes) {
             ActionExplanation explanation = explain(route, state);
