@@ -235,8 +235,7 @@ class LockDriver {
   static final class OtherThreads {
     // Linux reports a thread as running from the moment another thread wakes it.
     private static final File ALL = new File("/proc/self/task");
-    private static final Pattern OF_JAVA =
-        Pattern.compile("\\((C[12] Comp|GC |G1 |VM P|[XZ]|Shen)");
+    private static final Pattern OF_JAVA = Pattern.compile("\\((C[12] Comp|GC |G1 |VM P|[XZ]|Shen)");
 
     private static final Map<String, RandomAccessFile> FILES = new HashMap<>();
 
@@ -318,14 +317,13 @@ class LockDriver {
       return Map.of("applicable", false, "state", visible());
     } catch (NotWritten e) {
       return Map.of(
-          "adapterError", "this step is not written yet: call your code in LockDriver.java");
+          "adapterError",
+          "this step is not written yet: call your code in LockDriver.java");
     }
     calls.settle();
     Map<String, ?> state = visible();
     return state.isEmpty()
-        ? Map.of(
-            "adapterError",
-            "observe returns nothing yet: return your code's state in LockDriver.java")
+        ? Map.of("adapterError", "observe returns nothing yet: return your code's state in LockDriver.java")
         : Map.of("accepted", accepted, "state", state);
   }
 
@@ -342,18 +340,8 @@ class LockDriver {
       if (request.get("request").equals("hello")) {
         constants = (Map<?, ?>) request.get("constants");
         return Map.of(
-            "lockstep-drive",
-            1,
-            "name",
-            "LockDriver.java",
-            "actions",
-            actions,
-            "unsupported",
-            unsupported,
-            "internal",
-            internal,
-            "mayEndAs",
-            mayEndAs);
+            "lockstep-drive", 1, "name", "LockDriver.java", "actions", actions,
+            "unsupported", unsupported, "internal", internal, "mayEndAs", mayEndAs);
       }
       if (request.get("request").equals("init")) {
         calls.end();
@@ -373,9 +361,7 @@ class LockDriver {
   private static boolean isOwn(Throwable e) {
     String own = LockDriver.class.getName();
     List<String> places =
-        Stream.of(e.getStackTrace())
-            .map(at -> at.getClassName() + "." + at.getMethodName())
-            .toList();
+        Stream.of(e.getStackTrace()).map(at -> at.getClassName() + "." + at.getMethodName()).toList();
     if (places.contains(own + ".observe")) {
       // Skip the JDK's frames, for example those of a bad list index.
       places = places.stream().dropWhile(place -> place.startsWith("java.")).toList();
