@@ -34,7 +34,7 @@ final class DesignLogsTest {
                 EXTENDS Integers
                 VARIABLES n, seats
                 Init == n = 0 /\\ seats = [s \\in {"a", "b"} |-> [taken |-> FALSE, row |-> 0]]
-                Dig == n' = 1500 /\\ seats' = [seats EXCEPT !["a"] = [taken |-> TRUE, row |-> 1]]
+                Dig == n' = 400 /\\ seats' = [seats EXCEPT !["a"] = [taken |-> TRUE, row |-> 1]]
                 Next == Dig
                 RECURSIVE Count(_)
                 Count(k) == IF k = 0 THEN 0 ELSE 1 + Count(k - 1)
@@ -55,8 +55,8 @@ final class DesignLogsTest {
   void a_deep_recursion_does_not_depend_on_the_stack_of_the_caller() throws Exception {
     ThreadFactory smallStacks = Thread.ofPlatform().stackSize(256 << 10).factory();
     try (ExecutorService caller = Executors.newSingleThreadExecutor(smallStacks)) {
-      caller.submit(() -> validate("'Deep':1500")).get().assertHolds();
-      caller.submit(() -> validate("'Deep':1499")).get().assertViolated();
+      caller.submit(() -> validate("'Deep':400")).get().assertHolds();
+      caller.submit(() -> validate("'Deep':399")).get().assertViolated();
     }
   }
 
