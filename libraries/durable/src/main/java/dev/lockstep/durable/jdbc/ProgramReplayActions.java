@@ -249,8 +249,7 @@ final class ProgramReplayActions {
       String value = "null";
       hasRunAction = transaction.isHeldBy(row) && transaction.get().execution().steps().size() < i;
       if (hasRunAction) {
-        RollbackWatch watch =
-            new RollbackWatch(transaction.connection(), isGuarded, worker.enablesForeignKeys());
+        RollbackWatch watch = new RollbackWatch(transaction.connection(), isGuarded);
         Object result = runAndClassify(transaction.connection(), watch);
         value = OrderGuard.withNote(json.write(where(i, name), result, type), note);
         if (watch.hasCommitted()) {

@@ -206,10 +206,6 @@ final class Worker {
     return store.connections().setup().survivesInterrupts();
   }
 
-  boolean enablesForeignKeys() {
-    return store.connections().enablesForeignKeys();
-  }
-
   boolean isClosing() {
     return closing.count() > 0;
   }

@@ -8,7 +8,6 @@ import static dev.lockstep.durable.jdbc.DurableFixture.text;
 import static dev.lockstep.durable.jdbc.DurableFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
 import java.net.URL;
@@ -243,70 +242,6 @@ class SqliteLimitsTest {
 
     assertFails(transact(LONG, action)).withMessageContaining("FOREIGN KEY");
     assertThat(jdbc.queryForList("SELECT * FROM reply")).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"CASCADE", "SET NULL"})
-  void dropping_a_table_changes_no_row_of_another(String action, @TempDir Path other)
-      throws SQLException {
-    try (Connection connection = Durable.sqlite(other.resolve("shop.db")).getConnection();
-        Statement sql = connection.createStatement()) {
-      sql.executeUpdate(
-          "CREATE TABLE account (id INTEGER PRIMARY KEY); INSERT INTO account VALUES (1);"
-              + " CREATE TABLE booking (account REFERENCES account ON DELETE %s);".formatted(action)
-              + " INSERT INTO booking VALUES (1)");
-      String rebuild =
-          "CREATE TABLE copy (id INTEGER PRIMARY KEY); INSERT INTO copy SELECT * FROM account; --"
-              + " The old one.\n"
-              + " drop table if exists \"Account\"; ALTER TABLE copy RENAME TO account";
-      connection.setAutoCommit(false);
-      sql.addBatch("DROP TABLE account");
-
-      assertThatThrownBy(sql::executeBatch).hasMessageContaining("foreign_keys = OFF");
-      assertThatThrownBy(() -> sql.executeUpdate(rebuild)).hasMessageContaining("booking");
-      assertThatThrownBy(() -> connection.prepareStatement("DROP TABLE [account]").execute())
-          .hasMessageContaining("ON DELETE " + action);
-      // SQLite ignores the pragma within a transaction.
-      assertThatThrownBy(() -> sql.executeUpdate("PRAGMA foreign_keys = OFF; " + rebuild))
-          .hasMessageContaining("booking");
-      assertThat(sql.execute("SELECT 'DROP TABLE account'")).isTrue();
-
-      sql.getResultSet().close();
-      connection.setAutoCommit(true);
-      sql.executeUpdate("PRAGMA foreign_keys = OFF; " + rebuild + "; PRAGMA foreign_keys = ON");
-      try (ResultSet rows = sql.executeQuery("SELECT COUNT(account) FROM booking")) {
-        assertThat(rows.getInt(1)).isOne();
-      }
-      sql.executeUpdate("DROP TABLE account; DROP TABLE booking");
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"statement", "pragma", "prepared", "batch"})
-  void an_action_cannot_drop_a_table_if_that_would_delete_other_rows(String way) {
-    jdbc.execute("CREATE TABLE booking (what REFERENCES note (what) ON DELETE CASCADE)");
-    jdbc.execute("INSERT INTO note VALUES (1)");
-    jdbc.execute("INSERT INTO booking VALUES (1)");
-    String drop = "DROP TABLE note";
-    InTransaction<String> action =
-        connection -> {
-          try (Statement sql = connection.createStatement()) {
-            sql.executeUpdate("CREATE TABLE unused (what); DROP TABLE unused");
-            switch (way) {
-              case "statement" -> sql.execute(drop);
-              case "pragma" -> sql.executeUpdate("PRAGMA foreign_keys = OFF; " + drop);
-              case "prepared" -> connection.prepareStatement(drop).execute();
-              default -> {
-                sql.addBatch(drop);
-                sql.executeBatch();
-              }
-            }
-            return "dropped";
-          }
-        };
-
-    assertFails(transact(LONG, action)).withMessageContaining("note would run ON DELETE CASCADE");
-    assertThat(jdbc.queryForList("SELECT * FROM booking")).hasSize(1);
   }
 
   @Test

@@ -85,11 +85,6 @@ public final class ConnectionSource implements AutoCloseable {
     return found;
   }
 
-  /** Returns whether the library, and not the application, has turned on SQLite's foreign keys. */
-  public boolean enablesForeignKeys() {
-    return database instanceof SqliteDataSource;
-  }
-
   /** Returns whether the data source is known to give the same connection to all threads. */
   public boolean hasSingleConnection() {
     Class<?> source = database.getClass();
@@ -140,7 +135,9 @@ public final class ConnectionSource implements AutoCloseable {
     SqliteTransaction reused = idle.poll();
     Connection connection = reused == null ? callers.freeConnection() : reused.connection();
     SqliteTransaction kept =
-        reused == null && connection.getClass().getName().startsWith("org.sqlite.jdbc4.")
+        reused == null
+                && (database instanceof SqliteDataSource
+                    || connection.getClass().getName().startsWith("org.sqlite.jdbc4."))
             ? new SqliteTransaction(connection, /* isKept= */ true)
             : reused;
     AutoCloseable taken = connection;

@@ -39,9 +39,12 @@ final class EarlyLockConnection extends QueuedConnection implements SpringTransa
 
   /** Opens a connection. The result's type lets a caller be loaded without the driver. */
   static Connection open(
-      String url, Properties settings, WriterQueue writers, @Nullable SpringTransactions spring)
+      String url,
+      Properties settings,
+      @Nullable WriterQueue writers,
+      @Nullable SpringTransactions spring)
       throws SQLException {
-    return spring == null
+    return writers == null || spring == null
         ? new QueuedConnection(url, settings, writers)
         : new EarlyLockConnection(url, settings, writers, spring);
   }

@@ -1,16 +1,17 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.lockstep.sqlite.internal.SqliteSession;
 import dev.lockstep.sqlite.internal.WriterQueue;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.sql.BatchUpdateException;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,9 +29,10 @@ import org.sqlite.jdbc4.JDBC4PreparedStatement;
 import org.sqlite.jdbc4.JDBC4Statement;
 
 /**
- * The application's connection to SQLite. Its statements wait in the {@link WriterQueue}, and obey
- * time limits. It extends the driver's class, because functions such as {@code Function.create}
- * accept no wrapper. This class is as thread-safe as the driver's.
+ * A connection of {@code Durable.sqlite}. Its statements wait in the {@link WriterQueue}, obey time
+ * limits, and {@linkplain TableDrops drop tables} without changing others. It extends the driver's
+ * class, because functions such as {@code Function.create} accept no wrapper. This class is as
+ * thread-safe as the driver's.
  *
  * <p>Statements wait in a busy handler. That runs below native code, where a virtual thread cannot
  * leave its carrier, so a virtual thread waits outside and repeats its statement. If it cannot
@@ -56,7 +58,10 @@ class QueuedConnection extends JDBC4Connection {
 
   private static final ThreadLocal<@Nullable Call> CALL = new ThreadLocal<>();
 
-  /** This is null while the driver's constructor runs its statements. */
+  /**
+   * This is null while the driver's constructor runs its statements, and for the library's own
+   * connections, which wait before they begin a transaction.
+   */
   private final @Nullable WriterQueue queue;
 
   /** Whether no statement has run since the last write, so the connection cannot hold the lock. */
@@ -65,9 +70,13 @@ class QueuedConnection extends JDBC4Connection {
   /** Whether SQLite has rolled back a cancelled statement's transaction, unknown to the driver. */
   private volatile boolean isAborted;
 
-  QueuedConnection(String url, Properties settings, WriterQueue queue) throws SQLException {
+  QueuedConnection(String url, Properties settings, @Nullable WriterQueue queue)
+      throws SQLException {
     super(url, url.substring("jdbc:sqlite:".length()), settings);
     this.queue = queue;
+    if (queue == null) {
+      return;
+    }
     BusyHandler.setHandler(this, new Handler());
     addCommitListener(
         new SQLiteCommitListener() {
@@ -101,8 +110,16 @@ class QueuedConnection extends JDBC4Connection {
 
       @Override
       protected <T> T withConnectionTimeout(SQLCallable<T> work) throws SQLException {
-        DropCheck.requireHarmless(QueuedConnection.this, DropCheck.tablesOf(sql, !getAutoCommit()));
-        return run(this, sql, work::call);
+        return TableDrops.run(QueuedConnection.this, sql, () -> run(this, sql, work::call));
+      }
+
+      @Override
+      public long executeLargeUpdate(String script) throws SQLException {
+        long changes = 0;
+        for (String part : TableDrops.split(script)) {
+          changes += super.executeLargeUpdate(part);
+        }
+        return changes;
       }
 
       @Override
@@ -112,10 +129,35 @@ class QueuedConnection extends JDBC4Connection {
 
       @Override
       public long[] executeLargeBatch() throws SQLException {
-        String script =
-            IntStream.range(0, batchPos).mapToObj(i -> (String) batch[i]).collect(joining("\n;"));
-        DropCheck.requireHarmless(
-            QueuedConnection.this, DropCheck.tablesOf(script, !getAutoCommit()));
+        List<String> entries =
+            IntStream.range(0, batchPos).mapToObj(i -> (String) batch[i]).toList();
+        if (entries.stream().noneMatch(TableDrops::mayOccurIn)) {
+          return runBatch();
+        }
+        clearBatch();
+        long[] changes = new long[entries.size()];
+        for (int i = 0; i < changes.length; i++) {
+          try {
+            changes[i] =
+                TableDrops.run(QueuedConnection.this, entries.get(i), single(entries.get(i)));
+          } catch (BatchUpdateException e) {
+            int[] counts = Arrays.stream(changes).mapToInt(count -> (int) count).toArray();
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new BatchUpdateException(
+                "batch entry " + i + ": " + cause.getMessage(), counts, cause);
+          }
+        }
+        return changes;
+      }
+
+      private SqliteSession.Work<Long> single(String entry) {
+        return () -> {
+          addBatch(entry);
+          return runBatch()[0];
+        };
+      }
+
+      private long[] runBatch() throws SQLException {
         return run(this, null, super::executeLargeBatch);
       }
     };
@@ -127,12 +169,13 @@ class QueuedConnection extends JDBC4Connection {
     checkOpen();
     beforeStatement();
     checkCursor(type, concurrency, holdability);
-    List<String> dropped = DropCheck.tablesOf(sql, !getAutoCommit());
+    boolean mayDrop = TableDrops.mayOccurIn(sql);
     return new JDBC4PreparedStatement(this, sql) {
       @Override
       protected <T> T withConnectionTimeout(SQLCallable<T> work) throws SQLException {
-        DropCheck.requireHarmless(QueuedConnection.this, dropped);
-        return run(this, batchQueryCount == 0 ? sql : null, work::call);
+        SqliteSession.Work<T> queued =
+            () -> run(this, batchQueryCount == 0 ? sql : null, work::call);
+        return mayDrop ? TableDrops.run(QueuedConnection.this, sql, queued) : queued.run();
       }
 
       @Override

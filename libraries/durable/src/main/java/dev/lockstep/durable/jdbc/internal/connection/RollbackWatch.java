@@ -32,7 +32,6 @@ public final class RollbackWatch {
   private final Connection connection;
   private final SqlDialect dialect;
   private final TransactionMark mark;
-  private final boolean checksDrops;
   private final ReentrantLock markLock = new ReentrantLock();
 
   /** The exception that ends this attempt of the step, or null while the transaction is intact. */
@@ -54,10 +53,8 @@ public final class RollbackWatch {
    * Creates a watch for one attempt of a step.
    *
    * @param isGuarded false if an earlier attempt has failed with {@link #GUARD_IN_THE_WAY}
-   * @param checksDrops whether the action's statements must pass the {@link DropCheck}
    */
-  public RollbackWatch(BorrowedConnection borrowed, boolean isGuarded, boolean checksDrops) {
-    this.checksDrops = checksDrops;
+  public RollbackWatch(BorrowedConnection borrowed, boolean isGuarded) {
     this.mark = TransactionMark.of(borrowed, isGuarded);
     this.borrowed = borrowed;
     this.connection = borrowed.connection();
@@ -243,9 +240,6 @@ public final class RollbackWatch {
     private final String prepared;
     private final Connection given;
 
-    /** The statements of the current batch, if they must pass the {@link DropCheck}. */
-    private final StringBuilder batch = new StringBuilder();
-
     Handler(Object target, String prepared, Connection given) {
       this.target = target;
       this.prepared = prepared;
@@ -270,9 +264,6 @@ public final class RollbackWatch {
                   && arguments[0] instanceof String text
               ? examined(text)
               : prepared;
-      if (checksDrops) {
-        checkDrops(name, sql);
-      }
       Object result =
           executes ? execute(target, method, arguments, sql) : call(target, method, arguments);
       Class<?> type = method.getReturnType();
@@ -285,22 +276,6 @@ public final class RollbackWatch {
               && (type == ResultSet.class || type == Statement.class)
           ? watched(type, result, "", given)
           : result;
-    }
-
-    private void checkDrops(String method, String sql) throws SQLException {
-      if (method.equals("addBatch") && prepared.isEmpty()) {
-        batch.append("\n;").append(sql);
-      } else if (method.equals("clearBatch")) {
-        batch.setLength(0);
-      } else if (method.startsWith("execute")) {
-        boolean runsBatch = method.endsWith("Batch") && prepared.isEmpty();
-        String script = runsBatch ? batch.toString() : sql;
-        DropCheck.requireHarmless(
-            connection, DropCheck.tablesOf(script, /* isInTransaction= */ true));
-        if (runsBatch) {
-          batch.setLength(0);
-        }
-      }
     }
   }
 }

@@ -5,7 +5,6 @@ import dev.lockstep.sqlite.internal.WriterQueue;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Properties;
@@ -39,11 +38,7 @@ public final class SqliteDataSource implements DataSource {
         writers = queue;
       }
     }
-    try {
-      return EarlyLockConnection.open(url, settings(), queue, spring);
-    } catch (SQLException e) {
-      throw notOpened(e);
-    }
+    return open(queue);
   }
 
   /** Keeps this thread from waiting for its own suspended transaction, if that has only read. */
@@ -54,12 +49,15 @@ public final class SqliteDataSource implements DataSource {
     }
   }
 
-  /** Opens a connection of the driver, for the library's own use. */
+  /** Opens a connection for the library's own use, whose statements do not wait in the queue. */
   Connection open() throws SQLException {
+    return open(null);
+  }
+
+  private Connection open(@Nullable WriterQueue queue) throws SQLException {
     try {
-      // DriverManager looks for drivers only once, and may have done so in another class loader.
       Class.forName("org.sqlite.JDBC");
-      return DriverManager.getConnection(url, settings());
+      return EarlyLockConnection.open(url, settings(), queue, spring);
     } catch (ClassNotFoundException e) {
       throw new SQLException(
           "SQLite's driver is missing; add org.xerial:sqlite-jdbc to the class path", "08001", e);
