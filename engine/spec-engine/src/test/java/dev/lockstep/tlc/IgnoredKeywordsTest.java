@@ -10,7 +10,8 @@ final class IgnoredKeywordsTest extends SmallModelTestBase {
 
   @Test
   void a_simulation_names_a_temporal_property_as_the_configuration_does() throws Exception {
-    String model = "VARIABLE x\nInit == x = 0\nNext == x' = 1\nBoth == <>(x = 0) /\\ <>(x = 1)";
+    String model =
+        "VARIABLE x\nInit == x = 0\nNext == x' = 1\nBoth == <>(x = 0) /\\ <><<x' = 1>>_x";
     SpecSource source = source(model, "INIT Init NEXT Next PROPERTY Both");
     Search simulation = new Search.Simulation(1, 2, OptionalLong.of(1), false);
 
@@ -18,7 +19,9 @@ final class IgnoredKeywordsTest extends SmallModelTestBase {
             ModelChecker.search(source, ModelChecker.Options.deterministic(), simulation)
                 .result()
                 .warnings())
-        .containsExactly("a simulation does not check the temporal property Both");
+        .containsExactly(
+            "a simulation does not check the temporal property Both, because the model has a"
+                + " temporal formula that TLC refuses");
   }
 
   @Test

@@ -191,7 +191,6 @@ final class CheckSearchOptions {
     requireAtLeast("--checkpoint-seconds", checkpointSeconds.orElse(1), 1);
     rejectIf(distributed && coverage, "--distributed and --coverage exclude each other");
     rejectIf(distributed && safetyOnly, "--distributed and --safety-only exclude each other");
-    rejectIf(simulate && safetyOnly, "--simulate and --safety-only exclude each other");
     rejectIf(secret.file.isPresent() && !distributed, "--secret-file requires --distributed");
     rejectIf(listen.isPresent() && !distributed, "--listen requires --distributed");
     rejectIf(
@@ -245,12 +244,12 @@ final class CheckSearchOptions {
                   fingerprintSets.orElse(0)))
           .build();
     }
+    if (safetyOnly) {
+      request.flags(CheckRequest.Flag.SAFETY_ONLY);
+    }
     if (!simulate) {
       request.search(new Search.Exhaustive(coverage, Optional.empty()));
       Optional<Duration> interval = checkpointSeconds.map(Duration::ofSeconds);
-      if (safetyOnly) {
-        request.flags(CheckRequest.Flag.SAFETY_ONLY);
-      }
       directory()
           .ifPresent(
               folder ->

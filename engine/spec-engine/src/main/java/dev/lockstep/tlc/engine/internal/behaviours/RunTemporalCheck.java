@@ -14,7 +14,7 @@ import tlc2.util.IdThread;
  * Checks the temporal properties on the graph of one run, with TLC's evaluator. A counterexample
  * satisfies the temporal conjuncts of the specification. This class is not thread-safe.
  */
-public final class RunTemporalCheck {
+public final class RunTemporalCheck implements TemporalLabels<TLCState> {
 
   private final StepLabels labels;
   private final LtlFormula counterexample;
@@ -26,6 +26,33 @@ public final class RunTemporalCheck {
             List.of(
                 labels.add(tool.getTemporals(), /* isNegated= */ false),
                 labels.add(tool.getImpliedTemporals(), /* isNegated= */ true)));
+  }
+
+  @Override
+  public LtlFormula formula() {
+    return counterexample;
+  }
+
+  @Override
+  public int size() {
+    return labels.size();
+  }
+
+  @Override
+  public BitSet ofState(TLCState state) {
+    IdThread.setCurrentState(state);
+    return labels.ofState(state);
+  }
+
+  @Override
+  public BitSet ofStep(BitSet source, TLCState from, TLCState to) {
+    IdThread.setCurrentState(from);
+    return labels.ofStep(source, from, to);
+  }
+
+  /** Returns whether a predicate could not be evaluated, which can hide a counterexample. */
+  public boolean hasFailed() {
+    return labels.failure().isPresent();
   }
 
   /**
@@ -49,14 +76,12 @@ public final class RunTemporalCheck {
 
           @Override
           public BitSet ofState(int index) {
-            IdThread.setCurrentState(states.get(index));
-            return labels.ofState(states.get(index));
+            return RunTemporalCheck.this.ofState(states.get(index));
           }
 
           @Override
           public BitSet ofStep(BitSet source, int from, int to) {
-            IdThread.setCurrentState(states.get(from));
-            return labels.ofStep(source, states.get(from), states.get(to));
+            return RunTemporalCheck.this.ofStep(source, states.get(from), states.get(to));
           }
         };
     Optional<RunLoops.Loop> found = RunLoops.find(run, counterexample, labels.size());

@@ -111,9 +111,7 @@ final class ActionCompiledBehaviour extends ActionBehaviour<Value[]>
 
   @Override
   List<TLCState> tlcStates() {
-    return states.stream()
-        .map(state -> model.program().states().of(state).toInterpreted().state())
-        .toList();
+    return states.stream().map(model::toTlc).toList();
   }
 
   @Override

@@ -6,10 +6,10 @@ import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.engine.internal.compiled.DualState;
 import dev.lockstep.tlc.engine.internal.compiled.LeafPath;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import tlc2.tool.TLCState;
 
 /**
  * A {@link StepCursor} that uses Lockstep's evaluator. It throws an {@code EvaluationException} if
@@ -22,17 +22,19 @@ final class CompiledCursor implements StepCursor {
   private final EvaluatorSession session;
   private final Value[][] elements;
   private final int[] bound;
+  private final List<Value[]> prefix = new ArrayList<>();
   private Value[] state;
   private List<Value[]> targets = List.of();
 
   CompiledCursor(
-      CompiledSimulationModel model, EvaluatorSession session, int nesting, TLCState initial) {
+      CompiledSimulationModel model, EvaluatorSession session, int nesting, Value[] initial) {
     this.model = model;
     this.paths = model.paths();
     this.session = session;
     this.elements = new Value[nesting][];
     this.bound = new int[nesting];
-    this.state = model.state(initial).vector();
+    this.state = initial;
+    model.keep(state, prefix);
     session.setState(state);
   }
 
@@ -99,12 +101,18 @@ final class CompiledCursor implements StepCursor {
   @Override
   public void take(Disjunct disjunct, int target) {
     state = targets.get(target);
+    model.keep(state, prefix);
     session.setState(state);
   }
 
   @Override
   public boolean recordDeadlock() {
     return model.checksDeadlock();
+  }
+
+  @Override
+  public List<Value[]> compiledPrefix() {
+    return prefix;
   }
 
   @Override

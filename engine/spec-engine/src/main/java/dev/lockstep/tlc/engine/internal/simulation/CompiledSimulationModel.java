@@ -12,7 +12,6 @@ import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.sessions.LazyTerm;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
@@ -28,7 +27,8 @@ final class CompiledSimulationModel {
   private final LazyTerm invariants;
   private final LazyTerm properties;
   private final List<LazyTerm> actions;
-  private final @Nullable CompiledTemporalFormula temporal;
+  private final int keptStates;
+  private volatile @Nullable CompiledTemporalFormula temporal;
   private @Nullable List<LeafPath> paths;
 
   /** Whether the spec uses random values. */
@@ -53,11 +53,10 @@ final class CompiledSimulationModel {
     this.properties = program.conjunction(List.of(spec.tool().getImpliedActions()));
     this.actions =
         isLikeTlc ? Stream.of(spec.tool().getActions()).map(program::action).toList() : List.of();
-    this.temporal =
-        isLikeTlc && !spec.tool().livenessIsTrue()
-            ? program.translate(
-                (translator, pool) -> new CompiledTemporalFormula(spec.tool(), translator, pool))
-            : null;
+    this.keptStates = spec.tool().livenessIsTrue() ? 0 : LoopSearch.MAX_PREFIX;
+    if (isLikeTlc && !spec.tool().livenessIsTrue()) {
+      temporal();
+    }
   }
 
   LoadedSpec spec() {
@@ -84,8 +83,27 @@ final class CompiledSimulationModel {
     return actions.get(index);
   }
 
+  /** Returns the temporal formula. Threads that ask for it first may each translate it. */
   CompiledTemporalFormula temporal() {
-    return Objects.requireNonNull(temporal);
+    CompiledTemporalFormula known = temporal;
+    if (known == null) {
+      known =
+          program.translate(
+              (translator, pool) -> new CompiledTemporalFormula(spec.tool(), translator, pool));
+      temporal = known;
+    }
+    return known;
+  }
+
+  /** Appends a state to the prefix of a behaviour, if a {@link LoopSearch} may need it. */
+  void keep(Value[] state, List<Value[]> prefix) {
+    if (prefix.size() < keptStates) {
+      prefix.add(state);
+    }
+  }
+
+  TLCState toTlc(Value[] state) {
+    return program.states().of(state).toInterpreted().state();
   }
 
   DualState state(TLCState state) {

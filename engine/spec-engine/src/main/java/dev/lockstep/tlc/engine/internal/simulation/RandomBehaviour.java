@@ -1,6 +1,8 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.SpecException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -34,6 +36,11 @@ interface RandomBehaviour {
   int length();
 
   Outcome outcome();
+
+  /** Returns the states that Lockstep's evaluator has kept for a {@link LoopSearch}. */
+  default List<Value[]> compiledPrefix() {
+    return List.of();
+  }
 
   /** Returns the run as TLC has evaluated it, or empty if Lockstep's evaluator was used. */
   Optional<TlcRun> run();

@@ -20,13 +20,13 @@ import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.behaviours.MachineClosure;
 import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import dev.lockstep.tlc.engine.internal.checking.ActionCoverage;
+import dev.lockstep.tlc.engine.internal.checking.LivenessUnderReduction;
 import dev.lockstep.tlc.engine.internal.checking.PeriodicCheck;
 import dev.lockstep.tlc.engine.internal.checking.PostconditionCheck;
 import dev.lockstep.tlc.engine.internal.checking.PrintBuffer;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker;
 import dev.lockstep.tlc.engine.internal.checking.StepChecker.CheckFailure;
 import dev.lockstep.tlc.engine.internal.checking.TlcDescriptions;
-import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.compiler.ExpensiveConstants;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
@@ -93,6 +93,7 @@ public abstract class RandomSimulation implements LoadedCheck {
   private final PeriodicCheck periodic;
   private final ActionCoverage coverage;
   private final WalkStrategy<?> walk;
+  private final @Nullable LoopSearch loops;
   private final SimulatorAdapter simulator;
   private final List<TLCState> initial = new ArrayList<>();
   private final CheckRequest request = CheckSession.request();
@@ -124,7 +125,9 @@ public abstract class RandomSimulation implements LoadedCheck {
     constants.complete(spec.tool());
     new TlcDescriptions(spec).modelLoaded();
     boolean isLikeTlc = request.has(Flag.TLC_SIMULATION);
-    warnOfUncheckedProperties(spec, isLikeTlc);
+    LivenessUnderReduction.omitIfAsked(spec);
+    boolean searchesLoops = !isLikeTlc && LoopSearch.appliesTo(spec);
+    warnOfUncheckedProperties(spec);
     this.plan =
         search instanceof Search.Swarm swarm ? swarm.simulation() : (Search.Simulation) search;
     // Each worker has its own registers, so the result would depend on the number of workers.
@@ -142,6 +145,8 @@ public abstract class RandomSimulation implements LoadedCheck {
         search instanceof Search.Swarm swarm
             ? new SwarmWalk(model, initial, swarm)
             : isLikeTlc ? new ActionWalk(model, initial) : new UniformWalk(model, initial);
+    Map<String, Double> weights = search instanceof Search.Swarm swarm ? swarm.weights() : Map.of();
+    this.loops = searchesLoops ? new LoopSearch(model, weights, plan.seed()) : null;
     this.simulator = SimulatorAdapter.install(spec.tool(), plan, this.workers);
     this.engine = engine;
     this.compiled = engine == Engine.TLC ? null : compile(spec, plan, attempts);
@@ -180,14 +185,7 @@ public abstract class RandomSimulation implements LoadedCheck {
   /** Creates a thread of the subclass whose name TLC recognizes. */
   protected abstract BehaviourThread newThread(Runnable work, int number);
 
-  private static void warnOfUncheckedProperties(LoadedSpec spec, boolean isLikeTlc) {
-    if (!isLikeTlc) {
-      new ViolatedProperties(spec.tool())
-          .temporalNames().stream()
-              .map(name -> "a simulation does not check the temporal property " + name)
-              .map(ResultCode.UNCHECKED_PROPERTY::with)
-              .forEach(spec.diagnostics()::warn);
-    }
+  private static void warnOfUncheckedProperties(LoadedSpec spec) {
     // The names of the postconditions that Lockstep evaluates come first.
     spec.postconditionNames().stream()
         .skip(spec.postconditions().size())
@@ -416,15 +414,24 @@ public abstract class RandomSimulation implements LoadedCheck {
       for (long round = 0; ; round++) {
         // As in TLC, each worker runs the same number of behaviours, which its registers may count.
         long number = control.isLikeTlc ? round * workers + worker + 1 : numbers.incrementAndGet();
-        if (number > plan.behaviours().orElse(Long.MAX_VALUE) || hasExited()) {
-          return true;
-        }
-        if (!walk.await(number, () -> isNeedless(number))) {
-          return false;
-        }
-        control.begun.increment();
-        if (!runBehaviour(walk, number)) {
-          return false;
+        try {
+          if (number > plan.behaviours().orElse(Long.MAX_VALUE) || hasExited()) {
+            return true;
+          }
+          if (!walk.await(number, () -> isNeedless(number))) {
+            return false;
+          }
+          if (loops != null) {
+            loops.awaitTurn(number);
+          }
+          control.begun.increment();
+          if (!runBehaviour(walk, number)) {
+            return false;
+          }
+        } finally {
+          if (loops != null) {
+            loops.endTurn(number);
+          }
         }
         ended.increment();
       }
@@ -569,14 +576,21 @@ public abstract class RandomSimulation implements LoadedCheck {
    */
   private <B extends RandomBehaviour> boolean finish(WalkStrategy<B> walk, long number, B behaviour)
       throws SpecException {
+    boolean prefersTlc = attempts.isGivenUp() || timings.prefersTlc();
+    Optional<CheckFailure> finding = behaviour.run().flatMap(TlcRun::finding);
+    Optional<TlcRun> lasso =
+        loops == null || finding.isPresent() || isNeedless(number)
+            ? Optional.empty()
+            : loops.check(number, behaviour, compiled, prefersTlc, () -> isNeedless(number));
     // If TLC has swallowed the abort of an evaluation, the finding is meaningless.
     TimeLimit.check();
     depth.accumulateAndGet(behaviour.length(), Math::max);
-    Optional<CheckFailure> finding = behaviour.run().flatMap(TlcRun::finding);
-    boolean goesOn = finding.isEmpty();
-    if (finding.isPresent()) {
-      CompiledSimulationModel model =
-          attempts.isGivenUp() || timings.prefersTlc() ? null : compiled;
+    boolean goesOn = finding.isEmpty() && lasso.isEmpty();
+    if (lasso.isPresent()) {
+      finding = lasso.get().finding();
+      recordFailure(new FailedBehaviour(number, lasso.get(), finding.orElseThrow(), () -> lasso));
+    } else if (finding.isPresent()) {
+      CompiledSimulationModel model = prefersTlc ? null : compiled;
       FailedBehaviour failed =
           new FailedBehaviour(
               number,

@@ -58,6 +58,11 @@ interface StepCursor {
   /** Records that the last state has no successors, and returns whether that is a violation. */
   boolean recordDeadlock();
 
+  /** Returns the states that Lockstep's evaluator has kept for a {@link LoopSearch}. */
+  default List<Value[]> compiledPrefix() {
+    return List.of();
+  }
+
   /** Returns the run if TLC is the evaluator. */
   Optional<TlcRun> run();
 

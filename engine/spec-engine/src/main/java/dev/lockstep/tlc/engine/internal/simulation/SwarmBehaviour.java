@@ -125,6 +125,11 @@ final class SwarmBehaviour implements RandomBehaviour {
   }
 
   @Override
+  public List<Value[]> compiledPrefix() {
+    return cursor.compiledPrefix();
+  }
+
+  @Override
   public Optional<TlcRun> run() {
     return cursor.run();
   }

@@ -119,7 +119,8 @@ final class SwarmWalk implements WalkStrategy<SwarmBehaviour> {
   private StepCursor cursor(
       SwarmPlanner.Plan plan, CompiledSimulationModel compiled, EvaluatorSession session) {
     TLCState first = initial.get(plan.prefix().initial());
-    return new CompiledCursor(compiled, session, actions.maxNesting(), first);
+    return new CompiledCursor(
+        compiled, session, actions.maxNesting(), compiled.state(first).vector());
   }
 
   private StepCursor cursor(SwarmPlanner.Plan plan) {

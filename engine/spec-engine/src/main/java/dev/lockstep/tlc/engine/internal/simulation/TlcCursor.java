@@ -155,6 +155,11 @@ final class TlcCursor implements StepCursor {
     return targets;
   }
 
+  /** Returns TLC's form of the state with the given index in {@link #targets}. */
+  TLCState target(int index) {
+    return found.elementAt(index);
+  }
+
   @Override
   public StepStatus check(Disjunct disjunct, int target) {
     StepStatus status = run.check(action(disjunct), found.elementAt(target));

@@ -30,6 +30,7 @@ final class UniformCompiledBehaviour implements RandomBehaviour {
   private final RandomGenerator random;
   private final NextRelation.Selection all;
   private final List<Choice> choices = new ArrayList<>();
+  private final List<Value[]> prefix = new ArrayList<>();
   private DualState last;
   private int length = 1;
   private long checked;
@@ -45,6 +46,7 @@ final class UniformCompiledBehaviour implements RandomBehaviour {
     this.random = random;
     this.all = model.spec().next().select(ActionFilter.ALL);
     this.last = model.state(initial);
+    model.keep(last.vector(), prefix);
   }
 
   @Override
@@ -88,6 +90,7 @@ final class UniformCompiledBehaviour implements RandomBehaviour {
     }
     if (!inside.isEmpty()) {
       last = model.program().states().of(inside.get(random.nextInt(inside.size())));
+      model.keep(last.vector(), prefix);
       length++;
     }
     return !inside.isEmpty();
@@ -101,6 +104,11 @@ final class UniformCompiledBehaviour implements RandomBehaviour {
   @Override
   public Outcome outcome() {
     return new Outcome(length, StepCursor.hash(last.vector()) + checked, isViolated);
+  }
+
+  @Override
+  public List<Value[]> compiledPrefix() {
+    return prefix;
   }
 
   @Override

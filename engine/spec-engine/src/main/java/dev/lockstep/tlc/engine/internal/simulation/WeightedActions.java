@@ -1,17 +1,24 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The actions of a spec, numbered in the order in which they appear, with the weights that the user
  * has given them. Instances are immutable.
  */
 final class WeightedActions {
+
+  /** A test of the step to one of the cursor's current targets. */
+  interface StepTest {
+    boolean passes(Disjunct disjunct, int index, Value[] target);
+  }
 
   private final List<String> names = new ArrayList<>();
   private final List<List<Disjunct>> disjuncts = new ArrayList<>();
@@ -98,17 +105,33 @@ final class WeightedActions {
    * nothing.
    */
   boolean isEnabled(int action, StepCursor cursor) {
-    return disjuncts(action).stream().anyMatch(disjunct -> isEnabled(disjunct, 0, cursor));
+    return disjuncts(action).stream()
+        .anyMatch(each -> anyStep(each, 0, cursor, (disjunct, index, target) -> true));
   }
 
-  private static boolean isEnabled(Disjunct disjunct, int quantifier, StepCursor cursor) {
+  /** Tests the steps of the actions whose weight is not 0, until one of them passes. */
+  boolean anyStep(StepCursor cursor, StepTest test) {
+    return IntStream.range(0, size())
+        .filter(action -> weights[action] > 0)
+        .anyMatch(
+            action -> disjuncts(action).stream().anyMatch(each -> anyStep(each, 0, cursor, test)));
+  }
+
+  private static boolean anyStep(
+      Disjunct disjunct, int quantifier, StepCursor cursor, StepTest test) {
     if (quantifier == disjunct.quantifiers().size()) {
-      return !cursor.targets(disjunct, /* isNew= */ false).isEmpty();
+      List<Value[]> targets = cursor.targets(disjunct, /* isNew= */ false);
+      for (int index = 0; index < targets.size(); index++) {
+        if (test.passes(disjunct, index, targets.get(index))) {
+          return true;
+        }
+      }
+      return false;
     }
     int elements = cursor.elements(disjunct, quantifier).length;
     for (int index = 0; index < elements; index++) {
       cursor.bind(disjunct, quantifier, index);
-      if (isEnabled(disjunct, quantifier + 1, cursor)) {
+      if (anyStep(disjunct, quantifier + 1, cursor, test)) {
         return true;
       }
     }

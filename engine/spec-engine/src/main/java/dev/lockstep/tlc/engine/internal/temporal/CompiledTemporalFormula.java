@@ -11,6 +11,7 @@ import dev.lockstep.tlc.internal.sessions.LazyTerm;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import tlc2.tool.ITool;
 
 /**
@@ -39,6 +40,16 @@ public final class CompiledTemporalFormula {
     for (Propositions.StepPredicate each : formulas.propositions().stepPredicates()) {
       Term term = translator.terms().and(translator.terms().not(each.unchanged()), each.action());
       onSteps.add(new Predicate(each.number(), each.condition(), pool.lazily(() -> term)));
+    }
+  }
+
+  /** Describes the formula if TLC rejects it, in which case no engine checks it. */
+  public static Optional<String> rejection(ITool tool) {
+    try {
+      TlcLivenessFormula.of(tool);
+      return Optional.empty();
+    } catch (EvaluationException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

@@ -1,0 +1,316 @@
+package dev.lockstep.tlc.engine.internal.simulation;
+
+import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.evaluator.internal.liveness.LtlFormula;
+import dev.lockstep.evaluator.internal.value.EvaluationException;
+import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
+import dev.lockstep.tlc.engine.internal.behaviours.RunTemporalCheck;
+import dev.lockstep.tlc.engine.internal.behaviours.TemporalLabels;
+import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
+import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
+import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
+
+/**
+ * Checks the temporal properties on a {@link SampledGraph} around random behaviours. TLC repeats
+ * the steps of each counterexample, and evaluates the formulas on them.
+ *
+ * <p>A graph costs far more than a behaviour, so only some behaviours get one. The behaviours are
+ * dealt to lanes by their numbers. A lane pays for each graph with the steps of its later
+ * behaviours, and gets the next graph when it has no debt. The graphs thus cost about as much as
+ * the walk, and the choice depends on neither the clock nor the number of workers. This class is
+ * thread-safe.
+ */
+final class LoopSearch {
+
+  /** The maximum number of a behaviour's states that a graph includes. */
+  static final int MAX_PREFIX = 10_000;
+
+  private static final int LANES = 64;
+
+  /** The number of lanes that get graphs. Their steps count for those of all lanes. */
+  private static final int SEARCHING_LANES = 16;
+
+  private record CompiledLabels(CompiledTemporalFormula temporal, EvaluatorSession session)
+      implements TemporalLabels<Value[]> {
+
+    @Override
+    public LtlFormula formula() {
+      return temporal.formula();
+    }
+
+    @Override
+    public int size() {
+      return temporal.size();
+    }
+
+    @Override
+    public BitSet ofState(Value[] state) {
+      session.setState(state);
+      return temporal.ofState(session);
+    }
+
+    @Override
+    public BitSet ofStep(BitSet source, Value[] from, Value[] to) {
+      session.setState(from);
+      session.setNext(to);
+      return temporal.ofStep(source, session);
+    }
+  }
+
+  private record Result(long cost, Optional<TlcRun> counterexample) {}
+
+  private final TlcSimulationModel model;
+  private final LoadedSpec spec;
+  private final WeightedActions actions;
+  private final long seed;
+
+  // Each element is used by one behaviour at a time, in the order that awaitTurn enforces.
+  private final long[] debts = new long[SEARCHING_LANES];
+  private final long[] lastEnded = new long[LANES];
+
+  LoopSearch(TlcSimulationModel model, Map<String, Double> weights, long seed)
+      throws SpecException {
+    this.model = model;
+    this.spec = model.spec();
+    this.actions = new WeightedActions(spec, weights);
+    this.seed = seed;
+  }
+
+  /** Returns whether a spec has temporal properties that can be checked. Warns of any others. */
+  static boolean appliesTo(LoadedSpec spec) {
+    if (spec.tool().livenessIsTrue()) {
+      return false;
+    }
+    // If a step depends on more than its state, a loop of states need not repeat.
+    SideEffects uses = SideEffects.withTemporalFormulas(spec);
+    Optional<String> obstacle =
+        uses.writes()
+            .or(uses::reads)
+            .or(uses::draws)
+            .or(uses::output)
+            .map(use -> "the spec uses " + use.name())
+            .or(() -> CompiledTemporalFormula.rejection(spec.tool()).map("the model has "::concat));
+    obstacle.ifPresent(reason -> warn(spec, reason));
+    return obstacle.isEmpty();
+  }
+
+  private static void warn(LoadedSpec spec, String reason) {
+    for (String name : new ViolatedProperties(spec.tool()).temporalNames()) {
+      String text = "a simulation does not check the temporal property %s, because %s";
+      spec.diagnostics().warn(ResultCode.UNCHECKED_PROPERTY.with(text.formatted(name, reason)));
+    }
+  }
+
+  private static int lane(long number) {
+    return (int) ((number - 1) % LANES);
+  }
+
+  /** Waits until the previous behaviour in the same lane has ended. */
+  synchronized void awaitTurn(long number) throws InterruptedException {
+    while (lastEnded[lane(number)] < number - LANES) {
+      wait();
+    }
+  }
+
+  /** Records that a behaviour has ended in any way, or will not be run. */
+  synchronized void endTurn(long number) {
+    lastEnded[lane(number)] = Math.max(lastEnded[lane(number)], number);
+    notifyAll();
+  }
+
+  /**
+   * Returns a run with a finding, if a behaviour gets a graph and that graph has a counterexample.
+   *
+   * @param compiled the model for Lockstep's evaluator, if there is one
+   */
+  Optional<TlcRun> check(
+      long number,
+      RandomBehaviour behaviour,
+      @Nullable CompiledSimulationModel compiled,
+      boolean prefersTlc,
+      BooleanSupplier isOver) {
+    int lane = lane(number);
+    if (lane >= SEARCHING_LANES) {
+      return Optional.empty();
+    }
+    debts[lane] -= (long) behaviour.length() * LANES / SEARCHING_LANES;
+    if (debts[lane] > 0) {
+      return Optional.empty();
+    }
+    long random = Value.mix(Value.mix(seed) + number);
+    Result result =
+        model
+            .control()
+            .explain(
+                () ->
+                    Optional.ofNullable(prefersTlc ? null : compiled)
+                        .flatMap(ours -> searchCompiled(behaviour, ours, random, isOver))
+                        .orElseGet(() -> searchWithTlc(behaviour, compiled, random, isOver)));
+    debts[lane] += result.cost();
+    return result.counterexample();
+  }
+
+  /** Searches with Lockstep's evaluator. Returns empty if the evaluation has to be left to TLC. */
+  private Optional<Result> searchCompiled(
+      RandomBehaviour behaviour,
+      CompiledSimulationModel compiled,
+      long random,
+      BooleanSupplier isOver) {
+    List<Value[]> states;
+    SampledGraph<Value[]> graph;
+    try (EvaluatorSession session = compiled.program().openSession()) {
+      states =
+          behaviour
+              .run()
+              .map(run -> prefix(run).stream().map(each -> compiled.state(each).vector()).toList())
+              .orElseGet(behaviour::compiledPrefix);
+      CompiledLabels labels = new CompiledLabels(compiled.temporal(), session);
+      graph = new SampledGraph<>(labels, states, StepCursor::hash);
+      long last = StepCursor.hash(states.getLast());
+      graph.explore(last, from -> successors(from, compiled, session), random, isOver);
+      if (graph.findLasso(isOver).isEmpty()) {
+        return Optional.of(new Result(graph.cost(), Optional.empty()));
+      }
+    } catch (EvaluationException | StackOverflowError e) {
+      return Optional.empty();
+    }
+    RunTemporalCheck check = newTlcCheck();
+    Optional<TlcRun> run =
+        counterexample(
+            graph.convert(check, compiled::toTlc),
+            compiled.toTlc(states.getFirst()),
+            check,
+            isOver);
+    if (run.isEmpty() && !check.hasFailed() && !isOver.getAsBoolean()) {
+      throw EngineErrors.disagreement(spec.module(), "a loop of the seed " + seed);
+    }
+    return Optional.of(new Result(graph.cost(), run));
+  }
+
+  private Result searchWithTlc(
+      RandomBehaviour behaviour,
+      @Nullable CompiledSimulationModel compiled,
+      long random,
+      BooleanSupplier isOver) {
+    List<TLCState> states =
+        behaviour
+            .run()
+            .map(LoopSearch::prefix)
+            .orElseGet(
+                () ->
+                    behaviour.compiledPrefix().stream()
+                        .map(Objects.requireNonNull(compiled)::toTlc)
+                        .toList());
+    RunTemporalCheck check = newTlcCheck();
+    SampledGraph<TLCState> graph = new SampledGraph<>(check, states, this::key);
+    graph.explore(key(states.getLast()), this::successors, random, isOver);
+    return new Result(graph.cost(), counterexample(graph, states.getFirst(), check, isOver));
+  }
+
+  private static List<TLCState> prefix(TlcRun run) {
+    return run.states().stream().limit(MAX_PREFIX).toList();
+  }
+
+  private synchronized RunTemporalCheck newTlcCheck() {
+    return new RunTemporalCheck(spec.tool());
+  }
+
+  private long key(TLCState state) {
+    return StepCursor.hash(model.converter().fromTlc(state));
+  }
+
+  private Map<Long, Value[]> successors(
+      Value[] from, CompiledSimulationModel compiled, EvaluatorSession session) {
+    Map<Long, Value[]> found = new HashMap<>();
+    actions.anyStep(
+        new CompiledCursor(compiled, session, actions.maxNesting(), from),
+        (disjunct, index, target) -> {
+          found.putIfAbsent(StepCursor.hash(target), target);
+          return false;
+        });
+    found.values().removeIf(to -> !compiled.program().isWithinConstraints(session, from, to));
+    return found;
+  }
+
+  private Map<Long, TLCState> successors(TLCState from) {
+    Map<Long, TLCState> found = new HashMap<>();
+    TlcCursor cursor = new TlcCursor(model, actions.maxNesting(), from);
+    try {
+      actions.anyStep(
+          cursor,
+          (disjunct, index, target) -> {
+            found.putIfAbsent(StepCursor.hash(target), cursor.target(index));
+            return false;
+          });
+      found
+          .values()
+          .removeIf(to -> !spec.tool().isInModel(to) || !spec.tool().isInActions(from, to));
+      return found;
+    } catch (RuntimeException | StackOverflowError e) {
+      // Errors in steps are left to the walk. A subgraph may lack any edges.
+      return Map.of();
+    }
+  }
+
+  /** Finds a lasso with TLC's labels, and has TLC take and check its steps. */
+  private Optional<TlcRun> counterexample(
+      SampledGraph<TLCState> graph,
+      TLCState first,
+      RunTemporalCheck check,
+      BooleanSupplier isOver) {
+    Optional<List<Long>> lasso = graph.findLasso(isOver);
+    if (lasso.isEmpty()) {
+      if (check.hasFailed()) {
+        warn(spec, "a temporal formula cannot be evaluated in some states");
+      }
+      return Optional.empty();
+    }
+    TlcCursor cursor = new TlcCursor(model, actions.maxNesting(), first);
+    TlcRun run = cursor.run().orElseThrow();
+    for (long key : lasso.get()) {
+      if (key != StepCursor.hash(cursor.state()) && !takeStepTo(key, cursor)) {
+        return Optional.empty();
+      }
+      if (run.finding().isPresent()) {
+        // The walk has not checked the safety properties on the steps beyond its end.
+        return Optional.of(run);
+      }
+    }
+    Optional<RunLoops.Loop> loop = check.find(run.states(), at -> key(run.states().get(at)));
+    loop.ifPresent(run::recordLoop);
+    return loop.map(found -> run.select(found.indices()));
+  }
+
+  /** Returns whether the step to a state was taken, or has ended the run with a finding. */
+  private boolean takeStepTo(long key, TlcCursor cursor) {
+    try {
+      return actions.anyStep(
+          cursor,
+          (disjunct, index, target) -> {
+            StepStatus status =
+                StepCursor.hash(target) == key ? cursor.check(disjunct, index) : StepStatus.OUTSIDE;
+            if (status == StepStatus.INSIDE) {
+              cursor.take(disjunct, index);
+            }
+            return status != StepStatus.OUTSIDE;
+          });
+    } catch (RuntimeException | StackOverflowError e) {
+      cursor.run().orElseThrow().fail(e);
+      return true;
+    }
+  }
+}
