@@ -90,10 +90,11 @@ public sealed interface Search {
   }
 
   /**
-   * A search along random behaviours. The verdict is violated or inconclusive, and temporal
-   * properties are not checked. A behaviour depends on the seed and on its number, but not on the
-   * number of workers. All combinations of an action and its arguments are equally likely. A {@link
-   * Swarm} gets further into the state space.
+   * A search along random behaviours. The verdict is violated or inconclusive. Temporal properties
+   * are checked on a sample of the states around some behaviours, so their counterexamples can be
+   * longer than the depth. A behaviour depends on the seed and on its number, but not on the number
+   * of workers. All combinations of an action and its arguments are equally likely. A {@link Swarm}
+   * gets further into the state space.
    *
    * @param depth the maximum number of states in a behaviour
    * @param behaviours the number of behaviours; empty for as many as the budget allows

@@ -55,7 +55,7 @@ final class CheckSearchOptions {
       names = "--simulate",
       description =
           "Check random behaviours instead of all states. The verdict can only be violated or"
-              + " inconclusive, and temporal properties are not checked.")
+              + " inconclusive.")
   boolean simulate;
 
   @Option(

@@ -119,7 +119,7 @@ public record CheckRequest(
     REQUIRE_JAVA_OPERATORS,
     /** Check without checkpoints, and warn, if the model or the directory does not allow them. */
     OPTIONAL_CHECKPOINTS,
-    /** Simulate by the rules of TLC's simulator, which also checks temporal properties. */
+    /** Simulate by the rules of TLC's simulator. */
     TLC_SIMULATION,
     /** Count the pairs of consecutive actions, for {@link SimulationStatistics#actionGraph}. */
     ACTION_GRAPH,

@@ -180,8 +180,7 @@ final class LoopSearch {
               .orElseGet(behaviour::compiledPrefix);
       CompiledLabels labels = new CompiledLabels(compiled.temporal(), session);
       graph = new SampledGraph<>(labels, states, StepCursor::hash);
-      long last = StepCursor.hash(states.getLast());
-      graph.explore(last, from -> successors(from, compiled, session), random, isOver);
+      graph.explore(from -> successors(from, compiled, session), random, isOver);
       if (graph.findLasso(isOver).isEmpty()) {
         return Optional.of(new Result(graph.cost(), Optional.empty()));
       }
@@ -217,7 +216,7 @@ final class LoopSearch {
                         .toList());
     RunTemporalCheck check = newTlcCheck();
     SampledGraph<TLCState> graph = new SampledGraph<>(check, states, this::key);
-    graph.explore(key(states.getLast()), this::successors, random, isOver);
+    graph.explore(this::successors, random, isOver);
     return new Result(graph.cost(), counterexample(graph, states.getFirst(), check, isOver));
   }
 

@@ -24,9 +24,9 @@ import java.util.function.ToLongFunction;
 
 /**
  * A subgraph of the state graph, which consists of one behaviour and of some states that are
- * reachable from its end. Each of its lassos is a behaviour of the model, because the labels,
- * including {@code ENABLED}, come from the spec and not from the subgraph. States are identified by
- * the hash of all variables, regardless of any view or symmetry. This class is not thread-safe.
+ * reachable from it. Each of its lassos is a behaviour of the model, because the labels, including
+ * {@code ENABLED}, come from the spec and not from the subgraph. States are identified by the hash
+ * of all variables, regardless of any view or symmetry. This class is not thread-safe.
  *
  * @param <S> the evaluator's type of states
  */
@@ -73,13 +73,12 @@ final class SampledGraph<S> {
    * that such a search completes has no way out, so it contains a fair loop unless a constraint
    * cuts it off. The search then goes on for as long again, to find the loops that lead there.
    *
-   * @param start the key of a state in this graph
    * @param successors returns the successors within the constraints, by their keys
-   * @param random determines the order and the size of the search, and whether it takes only the
-   *     steps of fair actions. These usually exclude the faults, so that the system settles
+   * @param random determines the start, the order and the size of the search, and whether it takes
+   *     only the steps of fair actions. These usually exclude the faults, so that the system
+   *     settles
    */
-  void explore(
-      long start, Function<S, Map<Long, S>> successors, long random, BooleanSupplier isOver) {
+  void explore(Function<S, Map<Long, S>> successors, long random, BooleanSupplier isOver) {
     boolean takesOnlyFairSteps = random < 0;
     // Each size, from 2,048 to 131,072 steps, gets about the same share of the time.
     long limit = 2048L << Math.min(6, Long.numberOfTrailingZeros(random));
@@ -87,7 +86,10 @@ final class SampledGraph<S> {
     Deque<Frame<S>> stack = new ArrayDeque<>();
     // The roots of the open components, as in the path-based algorithm of Gabow.
     Deque<Integer> roots = new ArrayDeque<>();
-    Long next = start;
+    // A later step of the behaviour may have repaired the fault, so half of the searches start
+    // earlier.
+    List<Long> known = List.copyOf(states.keySet());
+    Long next = known.get(Math.min(known.size() - 1, Math.floorMod(random >> 8, 2 * known.size())));
     while (generated < limit && !isOver.getAsBoolean()) {
       if (next != null) {
         roots.push(expanded);
