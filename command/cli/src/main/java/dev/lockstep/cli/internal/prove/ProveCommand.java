@@ -30,7 +30,6 @@ import dev.lockstep.prover.internal.request.Prover;
 import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.prover.internal.run.ProofSource;
 import dev.lockstep.prover.internal.run.ProofStatements;
-import dev.lockstep.prover.internal.run.ScriptFiles;
 import dev.lockstep.prover.internal.solver.SolverException;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.tlc.SpecException;

@@ -1,6 +1,7 @@
-package dev.lockstep.prover.internal.run;
+package dev.lockstep.cli.internal.prove;
 
 import dev.lockstep.prover.internal.tactic.ObligationOutcome;
+import dev.lockstep.trace.WholeFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,13 +11,13 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Writes the scripts of obligations to SMT-LIB files. */
-public final class ScriptFiles {
+final class ScriptFiles {
   private static final Pattern NAME = Pattern.compile("\\d{4,}-[1-9]\\d*-(?:proved|open)\\.smt2");
 
   private ScriptFiles() {}
 
   /** Writes the scripts into a directory, after deleting the scripts of an earlier call. */
-  public static void write(List<ObligationOutcome> outcomes, Path directory) throws IOException {
+  static void write(List<ObligationOutcome> outcomes, Path directory) throws IOException {
     Files.createDirectories(directory);
     try (DirectoryStream<Path> earlier =
         Files.newDirectoryStream(
@@ -37,7 +38,7 @@ public final class ScriptFiles {
                 i + 1,
                 part + 1,
                 outcome.proved() ? "proved" : "open");
-        Files.writeString(directory.resolve(name), comment + outcome.scripts().get(part));
+        WholeFile.write(directory.resolve(name), comment + outcome.scripts().get(part));
       }
     }
   }
