@@ -103,6 +103,8 @@ final class SparkSearch implements ExternalSearch {
     if (check.recovered().isPresent() && !canRebuildRuns(state, finding)) {
       // Origins are positions among successors, which an earlier build may have ordered otherwise.
       // The checkpoint may hold origins of several builds, so no build could rebuild the run.
+      check.noteOnCheckpoint(
+          "this build cannot rebuild a run from the stored steps, so the search begins anew");
       state = new SearchState(directory);
       finding = explore(state, directory);
     }

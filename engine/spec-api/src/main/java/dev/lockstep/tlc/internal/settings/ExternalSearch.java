@@ -58,6 +58,9 @@ public interface ExternalSearch {
     /** Returns the exception for a checkpoint whose fingerprints are not those of this build. */
     SpecException refuseOtherBuild();
 
+    /** Tells the user something about the checkpoint from which the search resumes. */
+    void noteOnCheckpoint(String text);
+
     /**
      * Makes a checkpoint the latest one, in one atomic step. Its files must already be on disk.
      * Does nothing unless the user has asked for checkpoints.

@@ -116,6 +116,11 @@ final class ExternalRun {
     }
 
     @Override
+    public void noteOnCheckpoint(String text) {
+      session.orElseThrow().note("%s", text);
+    }
+
+    @Override
     public PortableModel.Loaded model() {
       return model;
     }
