@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.CatalogException;
 import dev.lockstep.catalog.Nearest;
 import dev.lockstep.catalog.UnknownNameException;
+import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.error.UsageHints;
@@ -101,6 +102,8 @@ final class FailureHandler {
               parsed);
       case CatalogException catalog ->
           reportBadInput(InputException.from(catalog), command, parsed);
+      case SelectedModels.NoModelException none ->
+          reportBadInput(InputException.from(none), command, parsed);
       case MutationException mutation ->
           reportBadInput(InputException.from(mutation), command, parsed);
       case SpecException spec -> reportBadInput(InputException.of(spec), command, parsed);

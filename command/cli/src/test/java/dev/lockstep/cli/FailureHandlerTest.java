@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
@@ -82,6 +83,20 @@ class FailureHandlerTest {
         .isEqualTo("lockstep fail: " + spec + ":1:2: wrong\n");
     assertThat(CommandRun.thatThrows(new NoSuchFileException(copy)).err())
         .isEqualTo("lockstep fail: " + spec + ": there is no such file\n");
+  }
+
+  @Test
+  void a_protocol_without_models_cannot_be_checked(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("time/tally")).resolve("models.json"),
+        """
+        {"protocol": "tally", "chapter": "time", "chapterNumber": 3, "title": "T", "spec": "Tally"}
+        """);
+    var tally = Catalog.of(List.of(folder)).protocol("tally");
+
+    CommandRun.thatThrows(catchException(() -> SelectedModels.toCheck(tally, true)))
+        .assertBadInput()
+        .contains("time/tally/models.json: \"models\" is missing or empty");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.mapping.internal.translation.SpecWords;
 import dev.lockstep.tlc.ConfigValue;
@@ -131,13 +132,7 @@ public final class BoundedModel implements AutoCloseable {
       throws SpecException {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(protocolName);
-    Model model =
-        modelName.isPresent()
-            ? protocol.model(modelName.get())
-            : protocol.models().stream()
-                .filter(Model::conform)
-                .findFirst()
-                .orElseGet(() -> protocol.models().getFirst());
+    Model model = modelName.map(protocol::model).orElseGet(() -> SelectedModels.toCompare(protocol));
     SpecFiles files = catalog.extract(protocol);
     try {
       return new BoundedModel(

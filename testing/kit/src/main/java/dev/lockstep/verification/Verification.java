@@ -7,6 +7,7 @@ import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.WalkModel;
+import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Bindings;
 import dev.lockstep.conformance.Budget;
@@ -334,10 +335,7 @@ public final class Verification {
   }
 
   private void addModelTasks(SpecFiles files, ModelCheckCache checks, List<Task> tasks) {
-    for (Model model : files.protocol().models()) {
-      if (!isWanted(model)) {
-        continue;
-      }
+    for (Model model : SelectedModels.toCheck(files.protocol(), options.nightly())) {
       tasks.add(
           new Task(
               files.protocol(),

@@ -3,6 +3,7 @@ package dev.lockstep.draft.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.common.internal.json.JsonNodes;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
@@ -402,7 +403,7 @@ public final class Drafter {
         String.join(
             "\n", ExtendedModules.of(files.protocol().spec(), List.of(files.directory())).values());
     Map<String, TlaValue> constants = new TreeMap<>();
-    try (Spec model = Spec.load(files.model(files.protocol().models().getFirst()))) {
+    try (Spec model = Spec.load(files.model(SelectedModels.all(files.protocol()).getFirst()))) {
       constants.putAll(model.constants());
     }
     constants

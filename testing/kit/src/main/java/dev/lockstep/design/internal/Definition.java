@@ -4,6 +4,7 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.logcheck.internal.ValidationRequest;
@@ -156,7 +157,7 @@ public final class Definition {
     }
     Stream<Model> models =
         settings.config.isEmpty()
-            ? files.get().protocol().models().stream().filter(each -> each.time() == Model.Time.CI)
+            ? SelectedModels.toCheck(files.get().protocol(), /* nightly= */ false).stream()
             : Stream.of(model());
     return models.map(each -> CheckSubject.of(files.get(), each)).toList();
   }
@@ -226,10 +227,7 @@ public final class Definition {
   private Model model() {
     Protocol protocol = files.orElseThrow().protocol();
     return settings.config.isEmpty()
-        ? protocol.models().stream()
-            .filter(Model::conform)
-            .findFirst()
-            .orElse(protocol.models().getFirst())
+        ? SelectedModels.toCompare(protocol)
         : protocol.model(settings.config);
   }
 

@@ -10,6 +10,7 @@ import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.WalkModel;
+import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.check.internal.CheckResult;
 import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.check.internal.FailedCheck;
@@ -426,10 +427,7 @@ public final class CheckCommand implements Callable<Integer> {
   // Checks all models of a protocol, and returns the exit code.
 
   private int checkAll(SpecFiles files) throws SpecException, InterruptedException {
-    List<Model> models =
-        files.protocol().models().stream()
-            .filter(candidate -> nightly || candidate.time() == Model.Time.CI)
-            .toList();
+    List<Model> models = SelectedModels.toCheck(files.protocol(), nightly);
     int jobs = workers.orElseGet(CheckCommand::processors);
     CheckRunner runner =
         new CheckRunner(request.toBuilder().limits(limits()).workers(1).build(), jobs, output);
