@@ -67,6 +67,11 @@ public final class InriaReader implements TraceSource {
     return lines.leftOut();
   }
 
+  @Override
+  public <T> Optional<T> attachment(Class<T> type) {
+    return lines.doubt().filter(type::isInstance).map(type::cast);
+  }
+
   /**
    * Reads the constants from a configuration file in this format, which must not contain events.
    */

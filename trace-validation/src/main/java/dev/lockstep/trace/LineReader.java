@@ -2,6 +2,7 @@ package dev.lockstep.trace;
 
 import dev.lockstep.trace.internal.gap.GapMark;
 import dev.lockstep.trace.internal.gap.LostLines;
+import dev.lockstep.trace.internal.guess.Doubt;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -63,6 +64,7 @@ public final class LineReader implements Closeable {
   private Optional<EmbeddedEventFinder> events = Optional.empty();
   private final LostLines lost = new LostLines();
   private boolean isAtGap;
+  private Optional<Doubt> doubt = Optional.empty();
 
   /** The text that follows zero bytes on the current line, which may begin another run. */
   private Optional<String> afterZeros = Optional.empty();
@@ -183,6 +185,16 @@ public final class LineReader implements Closeable {
     return isAtGap;
   }
 
+  /** Returns the first skipped line of the current run that may be the remains of an event. */
+  Optional<Doubt> doubt() {
+    return doubt;
+  }
+
+  /** Forgets the doubt about the lines before a new run. */
+  void beginRun() {
+    doubt = Optional.empty();
+  }
+
   /**
    * Returns whether the text has been read to its end, and ends neither with a line end nor with a
    * complete JSON object.
@@ -280,7 +292,11 @@ public final class LineReader implements Closeable {
   /** Ends the run at a line that shows a loss of events, which must not be skipped as text. */
   private void checkNoGap(String text) throws TraceException {
     int end = LostLines.endOfZeros(text);
-    isAtGap = end > 0 || lost.isFragment(text);
+    LostLines.Fragment fragment = end > 0 ? LostLines.Fragment.NONE : lost.examine(text);
+    if (fragment == LostLines.Fragment.POSSIBLE && doubt.isEmpty()) {
+      doubt = Optional.of(new Doubt(new Origin(name, lineNumber), LostLines.POSSIBLE_FRAGMENT));
+    }
+    isAtGap = end > 0 || fragment == LostLines.Fragment.CERTAIN;
     if (isAtGap) {
       if (end > 0) {
         afterZeros = Optional.of(" ".repeat(end) + text.substring(end)).filter(s -> !s.isBlank());

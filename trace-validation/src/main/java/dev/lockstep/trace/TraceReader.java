@@ -146,6 +146,7 @@ public final class TraceReader implements TraceSource {
     }
     started = true;
     hasRunEnded = false;
+    lines.beginRun();
     state.span = null;
     calls = new OpenCalls(state);
     return Optional.of(HeaderLineParser.read(name(), lines.lineNumber(), text.get(), state.values));
@@ -202,7 +203,7 @@ public final class TraceReader implements TraceSource {
 
   @Override
   public <T> Optional<T> attachment(Class<T> type) {
-    return Optional.of(state).filter(type::isInstance).map(type::cast);
+    return (type.isInstance(state) ? Optional.of(state) : lines.doubt()).filter(type::isInstance).map(type::cast);
   }
 
   @Override

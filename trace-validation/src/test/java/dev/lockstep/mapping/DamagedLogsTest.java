@@ -357,6 +357,36 @@ class DamagedLogsTest {
     assertBetweenOpenings(text, Verdict.VIOLATED);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "WARN the body ended with ...timed out','code':504}\n",
+        "ERROR query failed: {'sql':'SELECT *\nFROM t','rows':0}\n",
+        "DEBUG settings { 'port': 80\n, 'hosts': 2}\n",
+        "INFO weights = {1 2 3\n 4}\n"
+      })
+  void text_that_may_be_the_end_of_an_event_casts_doubt_only_on_a_violation(String text)
+      throws Exception {
+    String own = "{'action':'Open','args':['bo']}~";
+    String other = "{'op':'Open','who':'bo'}~";
+
+    for (LogReport report :
+        List.of(
+            report(Mapping.NONE, bytes(HEADER + text + own + HEADER + own + own), true),
+            report(mapping(LAYOUT), bytes("banner~" + text + other), true))) {
+      assertThat(report.runs().getFirst().validation().verdict()).isEqualTo(Verdict.HOLDS);
+      assertThat(report.runs().getFirst().validation().warnings())
+          .anyMatch(warning -> warning.contains("may be the end of an event"));
+      assertThat(report.runs().stream().skip(1))
+          .allMatch(run -> run.validation().verdict() == Verdict.VIOLATED);
+    }
+    assertThat(
+            List.of(
+                report(Mapping.NONE, bytes(HEADER + own + text + own), true),
+                report(mapping(LAYOUT), bytes(other + text + other), true)))
+        .allMatch(log -> log.runs().getFirst().validation().verdict() == Verdict.INCONCLUSIVE);
+  }
+
   @Test
   void zero_bytes_affect_only_the_rest_of_their_own_run() throws Exception {
     String open = "{'action':'Open','args':['bo']}~";

@@ -117,10 +117,15 @@ final class LineRecords implements LazySource<LogRecord> {
     if (objects.consumeBracket(line)) {
       return;
     }
-    if (reading.isMixed()
-        && syntax != FormatDescription.Named.LOGFMT
-        && lost.isFragment(line.text())) {
-      reading.guesses().reportDamage(line.number(), LostLines.FRAGMENT);
+    if (reading.isMixed() && syntax != FormatDescription.Named.LOGFMT) {
+      switch (lost.examine(line.text())) {
+        case CERTAIN -> reading.guesses().reportDamage(line.number(), LostLines.FRAGMENT);
+        case POSSIBLE -> {
+          reading.guesses().doubt(line.number(), LostLines.POSSIBLE_FRAGMENT);
+          reading.notes().add(LostLines.POSSIBLE_FRAGMENT, line.number());
+        }
+        case NONE -> {}
+      }
     }
     JsonObjectFinder.Found found = objects.find(line);
     boolean isJson =

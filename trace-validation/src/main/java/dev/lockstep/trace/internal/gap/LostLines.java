@@ -18,6 +18,20 @@ public final class LostLines {
   public static final String FRAGMENT =
       "this line is the end of a JSON object whose beginning is missing, so an event may be lost";
 
+  /** The reason for doubt about a line that may be either a fragment or other text. */
+  public static final String POSSIBLE_FRAGMENT =
+      "this line was left out, but may be the end of an event whose beginning is missing";
+
+  /** The result of examining a line. */
+  public enum Fragment {
+    /** The line is not the end of a JSON object, or completes one that has several lines. */
+    NONE,
+    /** The line ends like an object, but may quote one, or complete an earlier line of text. */
+    POSSIBLE,
+    /** The line has nothing but the end of an object, and no earlier line has begun that object. */
+    CERTAIN
+  }
+
   /** Inside a line, a few zero bytes are more likely binary data that a program has printed. */
   private static final String ZERO_RUN = "\0".repeat(16);
 
@@ -40,6 +54,9 @@ public final class LostLines {
 
   private boolean isContinued;
 
+  /** The number of braces that earlier lines have left open, including those in strings. */
+  private long openBraces;
+
   /**
    * Returns the index after the zero bytes that may have replaced lines, or 0 if there are none.
    */
@@ -55,22 +72,29 @@ public final class LostLines {
    * Returns whether the next line of the log is the end of a JSON object that has lost its
    * beginning. The last line of an object that is printed on several lines does not count.
    */
-  public boolean isFragment(String line) {
+  public Fragment examine(String line) {
     String text = line.stripTrailing();
+    boolean isOpen = openBraces > 0;
+    for (int at = 0; at < text.length(); at++) {
+      char c = text.charAt(at);
+      openBraces = Math.max(0, openBraces + (c == '{' ? 1 : c == '}' ? -1 : 0));
+    }
     boolean continues = isContinued;
     isContinued = text.endsWith(",") || text.endsWith("{") || text.endsWith("[");
     if (continues || !text.endsWith("}") || PRETTY.matcher(text).lookingAt()) {
-      return false;
+      return Fragment.NONE;
     }
     for (Pattern beginning : BEGINNINGS) {
       Matcher first = beginning.matcher(text);
       if (first.lookingAt()
           && depth(text, first.end()) < 0
           && TOKENS.matcher(text).region(first.end(), text.length()).matches()) {
-        return true;
+        // Several words may be the rest of a string, but also the beginning of a logger's message.
+        boolean hasWords = first.group().chars().anyMatch(Character::isWhitespace);
+        return isOpen || hasWords ? Fragment.POSSIBLE : Fragment.CERTAIN;
       }
     }
-    return false;
+    return Fragment.NONE;
   }
 
   /** Returns the number of opening braces minus that of closing braces, outside of strings. */

@@ -4,9 +4,11 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A log whose reader may have to guess what damaged or ambiguous input means. The reader reports
@@ -49,6 +51,9 @@ public interface GuessingSource {
 
   /** Returns the first guess of {@code source} in its current run. */
   static Optional<Doubt> doubtOf(TraceSource source) {
-    return source instanceof GuessingSource guessing ? guessing.doubt() : Optional.empty();
+    Optional<Doubt> own = source instanceof GuessingSource guessing ? guessing.doubt() : Optional.empty();
+    // The released readers give their doubt as an attachment, which keeps it out of their API.
+    return Stream.concat(own.stream(), source.attachment(Doubt.class).stream())
+        .min(Comparator.comparingInt(doubt -> doubt.origin().line()));
   }
 }
