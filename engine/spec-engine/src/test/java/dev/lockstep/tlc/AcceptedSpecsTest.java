@@ -47,6 +47,15 @@ class AcceptedSpecsTest {
   }
 
   @Test
+  void a_spec_that_is_loaded_for_any_purpose_warns_of_a_single_choice() throws Exception {
+    String body = "EXTENDS Apalache\nVARIABLE x\nInit == x = 0\nNext == x' = Guess({1, 2})\n";
+
+    try (Spec spec = Spec.load(TestSpecs.sourceOf(directory, "M", body, "INIT Init NEXT Next"))) {
+      assertThat(spec.warnings()).singleElement().asString().contains("only one value of Guess");
+    }
+  }
+
+  @Test
   void files_may_have_a_byte_order_mark_and_windows_line_endings() throws Exception {
     String module =
         "\uFEFF" + TestSpecs.COUNTER.replace("\n", "\r\n").replace("Limit >", "Limit\t>");

@@ -7,6 +7,9 @@ package dev.lockstep.tlc.internal;
  */
 public final class FixedChoices {
 
+  /** The module that defines the operators. */
+  public static final String MODULE = "Apalache";
+
   private FixedChoices() {}
 
   /**
@@ -14,7 +17,7 @@ public final class FixedChoices {
    * there.
    */
   public static boolean contains(String module, String operator) {
-    return module.equals("Apalache") && (operator.equals("Guess") || operator.equals("Gen"));
+    return module.equals(MODULE) && (operator.equals("Guess") || operator.equals("Gen"));
   }
 
   /** Returns the warning about a use of an operator at the given line. */

@@ -40,9 +40,11 @@ public final class DriveWarnings {
 
   private DriveWarnings() {}
 
-  /** Returns the warnings about the files of a model. */
+  /** Returns the warnings about the files of a model, or for the catalog those about choices. */
   public static List<Diagnostic> ofSpec(BoundedModel model) {
-    return model.isOfCatalog() ? List.of() : InspectableSpec.warningsOf(model.spec());
+    return InspectableSpec.warningsOf(model.spec()).stream()
+        .filter(warning -> !model.isOfCatalog() || warning.is(ResultCode.FIXED_CHOICE))
+        .toList();
   }
 
   /** Returns the warnings about the files of a model, and about the reductions of its graph. */
@@ -50,7 +52,7 @@ public final class DriveWarnings {
     List<Diagnostic> warnings = new ArrayList<>(ofSpec(model));
     // The released list begins with the warnings about the files.
     model.warnings().stream()
-        .skip(warnings.size())
+        .skip(model.isOfCatalog() ? 0 : warnings.size())
         .map(ResultCode.REDUCED_MODEL::with)
         .forEach(warnings::add);
     return warnings;

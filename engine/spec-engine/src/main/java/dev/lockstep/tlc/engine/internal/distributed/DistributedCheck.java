@@ -319,7 +319,7 @@ public abstract class DistributedCheck implements LoadedCheck {
                   .formatted(totals.explored.sum(), counts.distinct())));
     }
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
-    SideEffects.warnOfSingleChoices(spec);
+    SideEffects.warnOfDraws(spec);
     LivenessUnderReduction.warnOfNoState(spec, counts);
     return new ReductionGuard(spec, counts, () -> cancelled).result();
   }

@@ -169,7 +169,7 @@ final class CompiledCheck implements LoadedCheck {
       return StepChecker.violated(assumption.get(), List.of(), OptionalInt.empty(), noStates);
     } else if (hasOnlyAssumptions) {
       counts = noStates;
-      SideEffects.warnOfSingleChoices(spec);
+      SideEffects.warnOfDraws(spec);
       LivenessUnderReduction.warnOfNoState(spec, counts);
       return StepChecker.noViolation(counts);
     }
@@ -298,7 +298,7 @@ final class CompiledCheck implements LoadedCheck {
     }
     new SampleCheck(spec, translator.values(), model).compare(sample, counts.generated());
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
-    SideEffects.warnOfSingleChoices(spec);
+    SideEffects.warnOfDraws(spec);
     LivenessUnderReduction.warnOfNoState(spec, counts);
     return new ReductionGuard(spec, counts, Thread.currentThread()::isInterrupted)
         .result(

@@ -211,6 +211,7 @@ public final class LoadedSpec {
       LoadedSpec spec = new LoadedSpec(source, tool, diagnostics, isForSearch, constants);
       diagnostics.checkNext(tool);
       CommunityModuleCopies.warn(spec, resolver.overrides());
+      SideEffects.warnOfFixedChoices(spec);
       warnings.forEach(diagnostics::warn);
       return spec;
     } catch (IOException e) {

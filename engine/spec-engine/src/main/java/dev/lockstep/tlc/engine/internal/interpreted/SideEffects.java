@@ -78,17 +78,24 @@ public final class SideEffects {
         .toList();
   }
 
-  /**
-   * Warns of the operators that choose freely, because an exhaustive search tries only one of their
-   * results.
-   */
-  public static void warnOfSingleChoices(LoadedSpec spec) {
+  /** Scans all formulas that TLC evaluates for the model, and the replacements of constants. */
+  private static SideEffects withReplacements(LoadedSpec spec) {
     SideEffects uses = withTemporalFormulas(spec);
     // TLC has evaluated the replacements of constants, so the formulas do not lead to them.
     for (String name : spec.tool().getModelConfig().getOverrides().values()) {
       uses.enter(spec.tool().getSpecProcessor().getRootModule().getOpDef(name));
     }
     uses.walk.run(uses::operator);
+    return uses;
+  }
+
+  /** Warns of the {@link FixedChoices}, which weaken every kind of verdict on the spec. */
+  static void warnOfFixedChoices(LoadedSpec spec) {
+    if (Stream.of(spec.tool().getSpecProcessor().getModuleTbl().getModuleNodes())
+        .noneMatch(module -> module.getName().toString().equals(FixedChoices.MODULE))) {
+      return;
+    }
+    SideEffects uses = withReplacements(spec);
     if (uses.fixedChoice != null) {
       Location at = uses.fixedChoice.location();
       spec.diagnostics()
@@ -96,6 +103,11 @@ public final class SideEffects {
               ResultCode.FIXED_CHOICE.with(
                   FixedChoices.warning(uses.fixedChoice.name(), at.source(), at.beginLine())));
     }
+  }
+
+  /** Warns of random operators, because an exhaustive search tries only the values they draw. */
+  public static void warnOfDraws(LoadedSpec spec) {
+    SideEffects uses = withReplacements(spec);
     if (uses.draws != null) {
       Location at = uses.draws.location();
       spec.diagnostics()
