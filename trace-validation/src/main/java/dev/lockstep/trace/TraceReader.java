@@ -203,7 +203,9 @@ public final class TraceReader implements TraceSource {
 
   @Override
   public <T> Optional<T> attachment(Class<T> type) {
-    return (type.isInstance(state) ? Optional.of(state) : lines.doubt()).filter(type::isInstance).map(type::cast);
+    return (type.isInstance(state) ? Optional.of(state) : lines.doubt())
+        .filter(type::isInstance)
+        .map(type::cast);
   }
 
   @Override

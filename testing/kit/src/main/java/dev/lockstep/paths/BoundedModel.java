@@ -132,7 +132,8 @@ public final class BoundedModel implements AutoCloseable {
       throws SpecException {
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(protocolName);
-    Model model = modelName.map(protocol::model).orElseGet(() -> SelectedModels.toCompare(protocol));
+    Model model =
+        modelName.map(protocol::model).orElseGet(() -> SelectedModels.toCompare(protocol));
     SpecFiles files = catalog.extract(protocol);
     try {
       return new BoundedModel(

@@ -85,12 +85,14 @@ class TlcPeculiaritiesTest {
         .isEqualTo(ComparableOutcome.ERROR);
   }
 
+  /** TLC finds the assertion while it explains the error, and exits with the code for it. */
   @Test
-  void an_error_in_an_invariant_comes_before_the_assertion_of_a_later_step() throws Exception {
+  void tlc_reports_a_false_assertion_that_follows_an_error_in_an_invariant() throws Exception {
     String next = "x' = 1 \\/ (Assert(x = 5, \"later\") /\\ x' = 2)";
 
-    assertThat(assertEnginesAgree(next, "<<7>>[1 - x] = 7", Engine.LOCKSTEP).verdict())
-        .isEqualTo(ComparableOutcome.ERROR);
+    assertThat(ComparableOutcome.check(model(next, "<<7>>[1 - x] = 7"), Engine.TLC, 1).outcome())
+        .extracting(ComparableOutcome::verdict, ComparableOutcome::property)
+        .containsExactly("VIOLATED", "ASSERTION Assert");
   }
 
   @Test
@@ -105,6 +107,10 @@ class TlcPeculiaritiesTest {
 
   private ComparableOutcome assertEnginesAgree(String next, String invariant, Engine engine)
       throws Exception {
+    return ComparableOutcome.assertSameAsTlc(model(next, invariant), engine);
+  }
+
+  private SpecSource model(String next, String invariant) throws Exception {
     String body =
         """
         EXTENDS Integers, TLC
@@ -114,9 +120,7 @@ class TlcPeculiaritiesTest {
         Invariant == %s
         """
             .formatted(next, invariant);
-    SpecSource source =
-        TestSpecs.sourceOf(
-            folder, "M", body, "INIT Init NEXT Next INVARIANT Invariant CHECK_DEADLOCK FALSE");
-    return ComparableOutcome.assertSameAsTlc(source, engine);
+    return TestSpecs.sourceOf(
+        folder, "M", body, "INIT Init NEXT Next INVARIANT Invariant CHECK_DEADLOCK FALSE");
   }
 }

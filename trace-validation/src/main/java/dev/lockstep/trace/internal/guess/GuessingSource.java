@@ -51,7 +51,8 @@ public interface GuessingSource {
 
   /** Returns the first guess of {@code source} in its current run. */
   static Optional<Doubt> doubtOf(TraceSource source) {
-    Optional<Doubt> own = source instanceof GuessingSource guessing ? guessing.doubt() : Optional.empty();
+    Optional<Doubt> own =
+        source instanceof GuessingSource guessing ? guessing.doubt() : Optional.empty();
     // The released readers give their doubt as an attachment, which keeps it out of their API.
     return Stream.concat(own.stream(), source.attachment(Doubt.class).stream())
         .min(Comparator.comparingInt(doubt -> doubt.origin().line()));

@@ -2,7 +2,6 @@ package dev.lockstep.tlc.engine.internal;
 
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.internal.check.CheckReasons;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -45,9 +44,6 @@ public final class TlcErrors {
               + "|TLC was unable to fingerprint\\.(?s:.*?)\\nReason:\\s*"
               + "|Attempted to apply the operator overridden by the Java method\\n.*\\n"
               + "but it produced the following error:\\n");
-
-  private static final Pattern PROPERTY_FAILURE =
-      Pattern.compile("(?:Error: )?Evaluating (?:invariant|action property) ");
 
   private static final Pattern ASSERTION =
       Pattern.compile(
@@ -142,23 +138,6 @@ public final class TlcErrors {
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * Removes the false assertions that follow another error in a property. To explain that error,
-   * TLC evaluates all steps from the last state, including those that the search had not reached.
-   */
-  public static List<String> withoutLaterAssertions(List<String> errors) {
-    List<String> kept = new ArrayList<>();
-    boolean hasPropertyFailed = false;
-    for (String error : errors) {
-      boolean isAssertion = ASSERTION.matcher(innermost(error)).lookingAt();
-      if (!hasPropertyFailed || !isAssertion) {
-        kept.add(error);
-      }
-      hasPropertyFailed |= !isAssertion && PROPERTY_FAILURE.matcher(error).lookingAt();
-    }
-    return kept;
   }
 
   /** Returns whether memory ran out, which is no error in the spec, and no assertion is false. */

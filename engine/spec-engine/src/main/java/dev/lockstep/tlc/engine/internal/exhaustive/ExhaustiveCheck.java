@@ -314,8 +314,7 @@ public abstract class ExhaustiveCheck implements LoadedCheck {
 
   private List<String> errors() {
     CancellableChecker checker = activeChecker;
-    return TlcErrors.withoutLaterAssertions(
-        recorder.errors(thread -> checker == null || checker.explainsResult(thread)));
+    return recorder.errors(thread -> checker == null || checker.explainsResult(thread));
   }
 
   @Override
@@ -470,7 +469,7 @@ public abstract class ExhaustiveCheck implements LoadedCheck {
       return resultWithoutViolation();
     }
     LivenessUnderReduction.warnOfNonTemporalProperties(spec);
-    SideEffects.warnOfSingleChoices(spec);
+    SideEffects.warnOfDraws(spec);
     LivenessUnderReduction.warnOfNoState(spec, progress());
     return new ReductionGuard(spec, progress(), () -> cancelled).result();
   }
