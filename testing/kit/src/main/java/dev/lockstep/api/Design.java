@@ -10,9 +10,11 @@ import dev.lockstep.design.internal.LogChecker;
 import dev.lockstep.design.internal.SpecLocator;
 import dev.lockstep.driver.Setup;
 import dev.lockstep.logcheck.internal.ValidationResult;
+import dev.lockstep.observation.Difference;
 import dev.lockstep.recorder.LogBuilder;
 import dev.lockstep.recorder.TraceLog;
 import dev.lockstep.validation.Reason;
+import dev.lockstep.validation.Validation.Stop;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -407,26 +409,36 @@ public final class Design {
     return definition.title();
   }
 
-  Definition definition() {
-    return definition;
-  }
-
   LogChecker logs() {
     return logs;
   }
 
   Result resultOf(ValidationResult found) {
+    List<Reason> reasons =
+        found.runs().stream().flatMap(run -> run.stopped().stream()).map(Stop::reason).toList();
     List<String> violated =
-        found.runs().stream()
-            .flatMap(run -> run.stopped().stream())
+        reasons.stream()
             .flatMap(
-                stop ->
-                    stop.reason() instanceof Reason.InvariantBroken broken
+                reason ->
+                    reason instanceof Reason.InvariantBroken broken
                         ? Stream.of(broken.invariant())
                         : Stream.empty())
             .toList();
-    return Result.of(definition.title(), "validate", found, file -> found.report().write(file))
-        .withViolated(violated);
+    Result result =
+        Result.of(definition.title(), "validate", found, file -> found.report().write(file))
+            .withViolated(violated);
+    if (reasons.stream().anyMatch(Design::needsMapping)) {
+      result = result.suggesting("Design.withMapping for --mapping");
+    }
+    return violated.isEmpty()
+        ? result
+        : result.suggesting("Design.withoutInvariantsInLogs for --no-invariants");
+  }
+
+  private static boolean needsMapping(Reason reason) {
+    return reason instanceof Reason.ValuesDiffer values
+        ? values.differences().stream().anyMatch(Difference::isOtherKind)
+        : reason instanceof Reason.UnknownAction || reason instanceof Reason.UnknownArgument;
   }
 
   private Design change(Consumer<DesignSettings> change) {

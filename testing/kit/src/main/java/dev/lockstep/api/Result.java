@@ -3,6 +3,7 @@ package dev.lockstep.api;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.design.internal.ReportFolder;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
@@ -13,8 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,28 +34,21 @@ public final class Result {
     void write(Path file) throws IOException, SpecException;
   }
 
-  private static final Pattern OPTION = Pattern.compile("--[a-z][a-z-]*");
-  private static final Map<String, String> METHODS =
-      Map.ofEntries(
-          Map.entry("--budget-seconds", "Design.withTimeLimit"),
-          Map.entry("--budget-states", "Design.withMaxStates"),
-          Map.entry("--config", "Design.withConfig"),
-          Map.entry("--constants", "Design.with"),
-          Map.entry("--effort", "Design.withEffort"),
-          Map.entry("--hidden", "Design.withHidden"),
-          Map.entry("--hidden-max", "Design.withHidden"),
-          Map.entry("--infer", "Design.inferProof"),
-          Map.entry("--invariant", "Design.prove"),
-          Map.entry("--mapping", "Design.withMapping"),
-          Map.entry("--merge", "Design.validateMerged"),
-          Map.entry("--no-deadlock", "Design.withoutDeadlockCheck"),
-          Map.entry("--no-invariants", "Design.withoutInvariantsInLogs"),
-          Map.entry("--order", "Design.validateMerged"),
-          Map.entry("--path", "Design.withPath"),
-          Map.entry("--shrink", "Design.shrink"),
-          Map.entry("--solver", "Design.withSolver"),
-          Map.entry("--step-timeout", "Drive.stepTimeout"),
-          Map.entry("--strict", "Design.strict"));
+  /** The Java methods for the options that the text of a reason or a warning suggests. */
+  private static final Map<ResultCode, String> METHODS =
+      Map.of(
+          ResultCode.UNACCEPTED_WARNING, "Design.strict for --strict",
+          ResultCode.BUDGET_EXHAUSTED,
+              "withTimeLimit for --budget-seconds, and Design.withMaxStates for --budget-states",
+          ResultCode.HIDDEN_STEP_LIMIT, "Design.withHidden for --hidden-max",
+          ResultCode.UNCERTAIN_ORDER, "Design.validateMerged for --order",
+          ResultCode.OPEN_OBLIGATION,
+              "Design.inferProof for --infer, and Design.withEffort for --effort",
+          ResultCode.NO_INFERRED_PROOF, "Design.inferProof for --invariant",
+          ResultCode.UNPROVED_THEOREM, "Design.prove for --invariant",
+          ResultCode.UNPROVED_PROPERTY,
+              "Design.prove for --invariant, and Design.withConfig for --config",
+          ResultCode.REPLACED_DEFINITION, "Design.withConfig for --config");
 
   private final Assessment assessment;
   private final String text;
@@ -83,7 +76,13 @@ public final class Result {
     if (result.verdict() == Verdict.HOLDS) {
       return result;
     }
-    result = result.withOptionsExplained();
+    for (String methods :
+        Stream.concat(result.assessment.reason().stream(), result.assessment.warnings().stream())
+            .flatMap(each -> Stream.ofNullable(METHODS.get(each.code())))
+            .distinct()
+            .toList()) {
+      result = result.suggesting(methods);
+    }
     Path file = null;
     try {
       file = ReportFolder.newFile(title + "-" + verb, ".html");
@@ -111,16 +110,9 @@ public final class Result {
     return new Result(assessment, text + "\n" + line, report, cause, violatedProperties);
   }
 
-  /** Adds a line for each option of the command that the text suggests. */
-  Result withOptionsExplained() {
-    Result result = this;
-    for (String option :
-        OPTION.matcher(text).results().map(MatchResult::group).distinct().toList()) {
-      if (METHODS.containsKey(option)) {
-        result = result.withNote("In Java, use " + METHODS.get(option) + " for " + option + ".");
-      }
-    }
-    return result;
+  /** Names the Java methods for options that the text suggests, unless the result holds. */
+  Result suggesting(String methods) {
+    return verdict() == Verdict.HOLDS ? this : withNote("In Java, use " + methods + ".");
   }
 
   Result withViolated(List<String> properties) {

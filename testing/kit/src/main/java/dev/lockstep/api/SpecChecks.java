@@ -48,8 +48,12 @@ final class SpecChecks {
     String title = design.title();
     if (results.size() == 1) {
       CheckResult only = results.getFirst();
-      return Result.of(title, "check", only, file -> CheckReport.write(file, only))
-          .withViolated(only.found().property().stream().toList());
+      Result result =
+          Result.of(title, "check", only, file -> CheckReport.write(file, only))
+              .withViolated(only.found().property().stream().toList());
+      return only.found().isDeadlock()
+          ? result.suggesting("Design.withoutDeadlockCheck for --no-deadlock")
+          : result;
     }
     var all = new ProtocolCheckResult(design.files().orElseThrow().protocol(), results);
     return Result.of(

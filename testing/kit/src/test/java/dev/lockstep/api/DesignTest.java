@@ -140,9 +140,17 @@ final class DesignTest {
 
     assertThat(deadlock.toString()).contains("use Design.withoutDeadlockCheck for --no-deadlock");
     assertThat(OWNERS.with("Max", 2).check().toString()).doesNotContain("In Java");
-    Result proof = Result.of(deadlock.assessment(), "the solver needs a higher --effort.");
-    assertThat(proof.withOptionsExplained().toString())
-        .contains("use Design.withEffort for --effort");
+    assertThat(OWNERS.record(log -> log.event("Grab").record()).toString())
+        .contains("with --mapping", "use Design.withMapping for --mapping");
+    assertThat(OWNERS.withMaxStates(1).check().toString())
+        .contains("Design.withMaxStates for --budget-states");
+    assertThat(
+            module("VARIABLE x Init == x = \"--effort\" Next == x' = x Ok == x = \"\"")
+                .withInvariants("Ok")
+                .check()
+                .toString())
+        .contains("--effort")
+        .doesNotContain("In Java");
   }
 
   @Test

@@ -71,10 +71,7 @@ final class CheckText {
 
   /** Prints how to accept states without a successor, if the result is a deadlock. */
   void showDeadlockHint(Conclusion result) {
-    if (result
-        .violation()
-        .filter(found -> found.kind() == ModelChecker.Kind.DEADLOCK)
-        .isPresent()) {
+    if (result.isDeadlock()) {
       output.line("");
       output.line(
           "if the spec may stop, pass --no-deadlock or add CHECK_DEADLOCK FALSE to the"

@@ -87,6 +87,11 @@ public record Conclusion(
     return violation.map(Violation::property);
   }
 
+  /** Returns whether the violation is a state without a successor. */
+  public boolean isDeadlock() {
+    return violation.filter(found -> found.kind() == Kind.DEADLOCK).isPresent();
+  }
+
   /** Returns the text of the reason, or an empty string if there is none. */
   public String reasonText() {
     return reason.map(Diagnostic::text).orElse("");
