@@ -144,11 +144,6 @@ final class LogBuffers {
     return kept;
   }
 
-  /** Returns the index of the first buffered event of {@code log}. */
-  int first(int log) {
-    return (int) windows.get(log).first();
-  }
-
   /** Returns the buffered events of {@code log} whose index is less than {@code end}. */
   List<TraceEvent> kept(int log, long end) {
     return kept(log, 0, end);

@@ -82,10 +82,6 @@ final class NodeExpander {
   private int toleratedErrors;
   private boolean hasSkippedErrors;
 
-  NodeExpander(Spec spec, Observations observations, SearchOptions options, SearchMeter meter) {
-    this(spec, observations, options, meter, new PropertyChecks(spec, options), 0);
-  }
-
   /**
    * Creates an expander that raises each event's bound on its tied hidden steps by {@code
    * extraTiedSteps}.

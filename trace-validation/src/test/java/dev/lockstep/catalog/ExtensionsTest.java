@@ -178,7 +178,8 @@ class ExtensionsTest {
          %s "models": []}
         """
             .formatted(fields);
-    return ModelsFile.parse("time/t/models.json", text.getBytes(StandardCharsets.UTF_8));
+    String path = "time/t/models.json";
+    return ModelsFile.parse(path, ModelsFile.tree(path, text.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Test

@@ -285,7 +285,14 @@ class RepairSearchTest {
       Spec spec, SearchOptions options, List<TraceEvent> events, long maxStates) throws Exception {
     Schedule schedule = new Line(Logs.of(events));
     Observations observations = Observations.of(spec, spec.initialStates());
-    NodeExpander expander = new NodeExpander(spec, observations, options, new SearchMeter(options));
+    NodeExpander expander =
+        new NodeExpander(
+            spec,
+            observations,
+            options,
+            new SearchMeter(options),
+            new PropertyChecks(spec, options),
+            0);
     SearchLevel start = new SearchLevel(0);
     expander.initial(spec.initialStates()).forEach(node -> start.add(schedule.start(), node));
     return new RepairSearch(

@@ -438,7 +438,10 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** The exempt classes pass a run to a released analysis: the slice, the causes or the report. */
+  /**
+   * The exempt classes pass a run to a released analysis: the slice, the causes or the report. None
+   * of these decides by a code, and a released class cannot take an internal type.
+   */
   @Test
   void internal_code_does_not_convert_a_run_to_its_released_form() {
     noClasses()
@@ -495,7 +498,8 @@ class ArchitectureTest {
 
   /**
    * The checker of isolation needs members of released types that are not public, so it cannot move
-   * behind an adapter. Its one internal caller gives it no notes.
+   * behind an adapter. Its one internal caller gives it no notes. {@code Clients} is the released
+   * class of the simulation.
    */
   @Test
   void internal_code_uses_neither_the_released_reader_nor_the_released_checkers_of_histories() {

@@ -10,6 +10,7 @@ import dev.lockstep.api.HistoryCheck;
 import dev.lockstep.api.Query;
 import dev.lockstep.api.Variable;
 import dev.lockstep.causality.Order;
+import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.cli.internal.cluster.ShellNode;
 import dev.lockstep.common.internal.result.Assessment;
@@ -148,7 +149,8 @@ final class OneVerdictTest {
       CheckRequest.Builder request = CheckRequest.builder().options(options).engine(engine);
       Assessment found =
           assertRequest(
-              expected, strict -> ModelChecks.run(source, request.strict(strict).build()));
+              expected,
+              strict -> ModelChecks.run(CheckSubject.of(source), request.strict(strict).build()));
 
       assertCommand(found, "check", specOption(source), "--workers=1", "--engine=" + engine);
       EngineResult search = ModelChecker.search(source, options, request.build().search(), engine);

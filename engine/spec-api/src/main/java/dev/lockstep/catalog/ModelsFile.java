@@ -44,10 +44,6 @@ final class ModelsFile {
    * @param path the location of the file, in the form {@code chapter/protocol/models.json}
    * @throws IllegalStateException if the file is malformed
    */
-  static Protocol parse(String path, byte[] text) {
-    return parse(path, tree(path, text));
-  }
-
   static Protocol parse(String path, JsonNode file) {
     return new ModelsFile(path).protocol(file);
   }

@@ -137,12 +137,9 @@ final class CatalogTest {
     String alias = "\"title\": \"A tally\", \"aliases\": [\"count\"]";
     Protocol one = parse(MODELS.replace("\"title\": \"A tally\"", alias));
     Protocol other =
-        ModelsFile.parse(
+        parse(
             "time/sum/models.json",
-            MODELS
-                .replace("\"tally\"", "\"sum\"")
-                .replace("\"title\": \"A tally\"", alias)
-                .getBytes(StandardCharsets.UTF_8));
+            MODELS.replace("\"tally\"", "\"sum\"").replace("\"title\": \"A tally\"", alias));
     ProtocolNames names = new ProtocolNames(new TreeMap<>(Map.of("tally", one, "sum", other)));
 
     assertThatThrownBy(() -> names.protocol("Count"))
@@ -333,6 +330,10 @@ final class CatalogTest {
   }
 
   private static Protocol parse(String text) {
-    return ModelsFile.parse("time/tally/models.json", text.getBytes(StandardCharsets.UTF_8));
+    return parse("time/tally/models.json", text);
+  }
+
+  private static Protocol parse(String path, String text) {
+    return ModelsFile.parse(path, ModelsFile.tree(path, text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.check.internal.CheckResult;
+import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
@@ -53,7 +54,8 @@ class SafetyOnlyTest {
             .flags(CheckRequest.Flag.SAFETY_ONLY)
             .build();
 
-    CheckResult result = ModelChecks.run(SpecSource.ofFiles(tla, cfg, List.of()), request);
+    CheckResult result =
+        ModelChecks.run(CheckSubject.of(SpecSource.ofFiles(tla, cfg, List.of())), request);
 
     assertThat(result.verdict()).isEqualTo(verdict);
     assertThat(result.assessment().hasReason(ResultCode.SAFETY_ONLY))

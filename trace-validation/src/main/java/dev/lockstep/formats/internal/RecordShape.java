@@ -49,20 +49,11 @@ public final class RecordShape {
   private final Set<String> variants;
 
   /**
-   * Creates the shape.
+   * Creates a shape that may have variants. The type of the empty path is that of the whole record.
    *
    * @param anchors the fields of which every event has at least one, such as its name. The list
    *     must not be empty
    * @param paths all fields that the mapping uses
-   */
-  public RecordShape(
-      List<List<String>> anchors, List<List<String>> paths, Map<List<String>, FieldType> types) {
-    this(anchors, paths, types, Set.of());
-  }
-
-  /**
-   * Creates a shape that may have variants. The type of the empty path is that of the whole record.
-   *
    * @param variants the names by which a variant is told from the other keys of its object
    */
   public RecordShape(

@@ -2,7 +2,6 @@ package dev.lockstep.check.internal;
 
 import dev.lockstep.catalog.Model;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.check.Checker;
 import dev.lockstep.tlc.internal.check.PinnedSearch;
@@ -18,12 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class ModelChecks {
 
   private ModelChecks() {}
-
-  /** Checks a user's own model, like {@link #run(CheckSubject, CheckRequest)}. */
-  public static CheckResult run(SpecSource source, CheckRequest request)
-      throws SpecException, InterruptedException {
-    return run(CheckSubject.of(source), request);
-  }
 
   /**
    * Checks a model. A model of the catalog holds if its result is the pinned one.

@@ -62,7 +62,7 @@ class ModelVersionsTest {
     try (SpecFiles files = Catalog.load().extract(raft);
         ReleasedCatalog released = new ReleasedCatalog(release)) {
       SpecSource old = released.versionsOf(raft, model, files.directory()).getFirst();
-      ModelChecks.run(old, briefSearch(/* recover= */ false));
+      ModelChecks.run(CheckSubject.of(old), briefSearch(/* recover= */ false));
       CheckSubject ownModel = CheckSubject.of(files.withInvariants(model));
 
       for (CheckSubject subject : List.of(CheckSubject.of(files, model), ownModel)) {
@@ -88,7 +88,7 @@ class ModelVersionsTest {
     Protocol raft = Catalog.load().protocol("raft");
     Model model = raft.model("long");
     try (SpecFiles files = Catalog.load().extract(raft)) {
-      ModelChecks.run(files.model(model), briefSearch(/* recover= */ false));
+      ModelChecks.run(CheckSubject.of(files.model(model)), briefSearch(/* recover= */ false));
 
       CheckResult result =
           ModelChecks.run(CheckSubject.of(files, model), briefSearch(/* recover= */ true));

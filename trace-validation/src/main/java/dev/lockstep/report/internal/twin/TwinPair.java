@@ -82,11 +82,6 @@ public final class TwinPair implements AutoCloseable {
     return correction.wrongSource();
   }
 
-  /** Returns the source of the right spec. */
-  public SpecSource rightSource() {
-    return correction.rightSource();
-  }
-
   /** Returns the differences that make up the twin's mistake. Mere bounds are not among them. */
   public List<Change> changes() {
     return correction.changes();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.internal.CheckResult;
+import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.cli.CommandRun;
 import dev.lockstep.common.internal.result.Assessment;
@@ -51,7 +52,7 @@ class CheckResultTest {
   @CsvSource({"'', HOLDS", "INVARIANT Zero, VIOLATED", "PROPERTY Zero, INCONCLUSIVE"})
   void the_command_shows_what_the_result_gives_it(String checked, Verdict expected)
       throws Exception {
-    CheckResult result = ModelChecks.run(source(checked), request.build());
+    CheckResult result = ModelChecks.run(CheckSubject.of(source(checked)), request.build());
     CheckReport.write(folder.resolve("java.html"), result);
     List<String> words =
         List.of("check", "--spec=" + folder.resolve("M.tla"), "--workers=1", "--strict");
@@ -82,9 +83,9 @@ class CheckResultTest {
   @Test
   void reasons_and_warnings_have_codes_and_the_released_checker_has_their_texts() throws Exception {
     SpecSource source = source("PROPERTY Zero");
-    Assessment strict = ModelChecks.run(source, request.build()).assessment();
+    Assessment strict = ModelChecks.run(CheckSubject.of(source), request.build()).assessment();
     request.search(new Search.Simulation(1, 2, OptionalLong.of(1), /* coverage= */ false));
-    Assessment simulated = ModelChecks.run(source, request.build()).assessment();
+    Assessment simulated = ModelChecks.run(CheckSubject.of(source), request.build()).assessment();
 
     assertThat(strict.reason().map(Diagnostic::code)).contains(ResultCode.UNACCEPTED_WARNING);
     assertThat(strict.warnings())

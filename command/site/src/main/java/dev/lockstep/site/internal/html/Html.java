@@ -21,11 +21,6 @@ public final class Html {
     return "<a href=\"" + escape(address) + "\">" + escape(text) + "</a>";
   }
 
-  /** Returns text as a {@code code} element. */
-  static String code(String text) {
-    return "<code>" + escape(text) + "</code>";
-  }
-
   /** Returns a number followed by the singular or the plural of a noun. */
   public static String count(int number, String singular, String plural) {
     return number + " " + (number == 1 ? singular : plural);

@@ -66,15 +66,6 @@ public final class ModelSearch {
   /** The number of distinct states that were known when the current level began. */
   private long statesUpToLevel;
 
-  public ModelSearch(SearchModel model, SearchOptions options) {
-    this(model, options, null);
-  }
-
-  public ModelSearch(
-      SearchModel model, SearchOptions options, SearchObserver.@Nullable Factory observers) {
-    this(model, options, observers, null);
-  }
-
   /** Creates a search that has checkpoints, unless they are null. It must be breadth first. */
   public ModelSearch(
       SearchModel model,

@@ -22,6 +22,8 @@ public final class Term {
   final int slot;
   final @Nullable Object detail;
   final Term[] operands;
+
+  /** The terms of one {@link TermFactory} are numbered consecutively from 0. */
   final int id;
 
   /**
@@ -136,14 +138,6 @@ public final class Term {
 
   public Op op() {
     return op;
-  }
-
-  /**
-   * Returns the ID of this term. The terms of one {@link TermFactory} are numbered consecutively
-   * from 0.
-   */
-  public int id() {
-    return id;
   }
 
   /** Returns the slot that this term reads or binds. */

@@ -50,7 +50,7 @@ class SearchCheckpointsTest {
       Random random = new Random(seed);
       RandomGraph graph = new RandomGraph(seed);
       SearchModel model = graph.model();
-      ModelSearch plain = new ModelSearch(model, new SearchOptions(1, AMPLE, folder));
+      ModelSearch plain = new ModelSearch(model, new SearchOptions(1, AMPLE, folder), null, null);
       SearchOutcome expected = plain.run();
       // With several workers, only a complete search without a view has fixed counts.
       int maxWorkers = expected instanceof SearchOutcome.Complete && !graph.hasView ? 4 : 1;
@@ -83,7 +83,7 @@ class SearchCheckpointsTest {
     Attempt resumed = new Attempt(folder, Start.RESUME, Integer.MAX_VALUE);
     resumed.run(rehashed, 1, TINY);
 
-    ModelSearch plain = new ModelSearch(rehashed, new SearchOptions(1, AMPLE, folder));
+    ModelSearch plain = new ModelSearch(rehashed, new SearchOptions(1, AMPLE, folder), null, null);
     SearchOutcome expected = plain.run();
     assertThat(expected).isInstanceOf(SearchOutcome.Violated.class);
     assertThat(migrations).isEqualTo(1);

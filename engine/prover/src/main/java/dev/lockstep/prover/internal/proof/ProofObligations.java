@@ -95,11 +95,6 @@ public final class ProofObligations {
     return system;
   }
 
-  /** Returns the conjunction of the module's assumptions. */
-  public Expr assumptions() {
-    return assumptions;
-  }
-
   /** Returns the assumptions that the translation makes in addition to those of the module. */
   public List<KindGuess> guesses() {
     return unknowns.guesses();

@@ -58,10 +58,6 @@ public final class Symbol {
     return parameters;
   }
 
-  public Sort sort() {
-    return sort;
-  }
-
   public boolean isRigid() {
     return rigid;
   }

@@ -112,12 +112,11 @@ public final class AttemptPortfolio {
           return new ObligationOutcome(
               obligation,
               false,
-              List.of(queries.scripts(obligation.hypotheses(), goal).apply(LAST)),
-              search.resources);
+              List.of(queries.scripts(obligation.hypotheses(), goal).apply(LAST)));
         }
       }
     }
-    return new ObligationOutcome(obligation, true, search.proofs, search.resources);
+    return new ObligationOutcome(obligation, true, search.proofs);
   }
 
   private static boolean applies(SolverAttempt attempt, String script, int round) {

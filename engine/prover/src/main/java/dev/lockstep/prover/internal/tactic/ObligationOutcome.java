@@ -9,7 +9,5 @@ import java.util.List;
  * @param scripts the solver's input scripts. If the obligation is proved, every script is
  *     unsatisfiable, and these results together imply the obligation. Otherwise the list holds the
  *     script for the part of the obligation that could not be proved
- * @param resources the total resources that the solver used in all attempts
  */
-public record ObligationOutcome(
-    Obligation obligation, boolean proved, List<String> scripts, long resources) {}
+public record ObligationOutcome(Obligation obligation, boolean proved, List<String> scripts) {}

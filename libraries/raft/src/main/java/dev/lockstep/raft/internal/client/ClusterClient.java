@@ -54,17 +54,7 @@ public final class ClusterClient {
       long requestTimeoutNanos,
       long electionTimeoutNanos,
       int batchBytes,
-      List<NodeId> readers) {
-
-    /** Creates the settings of a client that sends all queries to the leader. */
-    public Options(
-        Map<NodeId, String> members,
-        long requestTimeoutNanos,
-        long electionTimeoutNanos,
-        int batchBytes) {
-      this(members, requestTimeoutNanos, electionTimeoutNanos, batchBytes, List.of());
-    }
-  }
+      List<NodeId> readers) {}
 
   private static final long MAX_OPEN_BYTES = 32 << 20;
   private static final long MAX_UNREAD_BYTES = 48 << 20;

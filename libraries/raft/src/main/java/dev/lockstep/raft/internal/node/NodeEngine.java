@@ -145,11 +145,6 @@ public final class NodeEngine implements ConnectionListener {
     observer = newObserver;
   }
 
-  /** Listens at the node's address, and starts the timers. This method blocks. */
-  public void start(String address) throws IOException {
-    start(address, null);
-  }
-
   /**
    * Listens, and starts the timers. This method blocks.
    *

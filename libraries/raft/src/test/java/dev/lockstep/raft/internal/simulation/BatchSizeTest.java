@@ -38,7 +38,8 @@ final class BatchSizeTest implements InternalStateMachine {
           loop,
           (name, address, receiver) -> new FakeLeader(receiver),
           Runnable::run,
-          new ClusterClient.Options(Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, FRAME_BYTES));
+          new ClusterClient.Options(
+              Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, FRAME_BYTES, List.of()));
 
   @Test
   void batches_shrink_for_slow_commands_and_grow_for_fast_ones() {

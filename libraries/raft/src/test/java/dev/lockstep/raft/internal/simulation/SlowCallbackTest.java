@@ -33,7 +33,7 @@ final class SlowCallbackTest {
             loop,
             (name, address, receiver) -> new LargeResults(receiver),
             callbacks::add,
-            new ClusterClient.Options(Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, 100_000));
+            new ClusterClient.Options(Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, 100_000, List.of()));
     List<Integer> sizes = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       client.call(ClientOperation.QUERY, new byte[0], result -> sizes.add(result.value().length));
@@ -58,7 +58,7 @@ final class SlowCallbackTest {
               return connections.getLast();
             },
             Runnable::run,
-            new ClusterClient.Options(Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, 100_000));
+            new ClusterClient.Options(Map.of(A, "a"), 100 * TIMEOUT, TIMEOUT, 100_000, List.of()));
     client.call(ClientOperation.QUERY, new byte[0], result -> {});
     for (int i = 0; i < 10; i++) {
       scheduler.run(TIMEOUT / 2);

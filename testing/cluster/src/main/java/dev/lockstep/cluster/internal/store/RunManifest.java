@@ -55,33 +55,6 @@ public record RunManifest(
   }
 
   /**
-   * Creates the manifest of a run with the usual node names and with faults that the user chose.
-   */
-  public RunManifest(
-      int version,
-      String workload,
-      int nodes,
-      long seed,
-      long timeoutMillis,
-      List<String> command,
-      List<String> options,
-      boolean withoutFaults,
-      @Nullable End end) {
-    this(
-        version,
-        workload,
-        nodes,
-        seed,
-        timeoutMillis,
-        command,
-        options,
-        withoutFaults,
-        false,
-        List.of(),
-        end);
-  }
-
-  /**
    * The record that is written when a run has ended.
    *
    * @param problems the reasons why the run was cut short; empty if it was not

@@ -42,7 +42,8 @@ final class MissingElementTracerTest {
     RunJournal journal =
         new RunJournal(
             folder,
-            new RunManifest(1, "broadcast", 3, 1, 1, List.of(), List.of(), false, null),
+            new RunManifest(
+                1, "broadcast", 3, 1, 1, List.of(), List.of(), false, false, List.of(), null),
             () -> 0);
     send(journal, "c1", "n0", "{'type':'broadcast','message':7,'msg_id':1}");
     send(journal, "n0", "c1", "{'type':'broadcast_ok','in_reply_to':1}");

@@ -32,7 +32,8 @@ final class RunJudgeTest {
     journal =
         new RunJournal(
             folder,
-            new RunManifest(1, "echo", 2, 1, 1, List.of(), List.of(), false, null),
+            new RunManifest(
+                1, "echo", 2, 1, 1, List.of(), List.of(), false, false, List.of(), null),
             () -> 0);
   }
 

@@ -61,7 +61,8 @@ final class NetworkTest {
     journal =
         new RunJournal(
             new RunFolder(folder),
-            new RunManifest(1, "echo", 1, 1, 1, List.of(), List.of(), false, null),
+            new RunManifest(
+                1, "echo", 1, 1, 1, List.of(), List.of(), false, false, List.of(), null),
             loop::micros);
     links = new Links(loop, journal, latency, new SplittableRandom(1), delivered::add);
   }

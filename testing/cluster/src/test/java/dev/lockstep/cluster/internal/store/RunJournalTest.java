@@ -17,7 +17,8 @@ final class RunJournalTest {
   @Test
   void a_message_is_lost_only_if_no_copy_of_it_arrived(@TempDir Path path) throws IOException {
     RunFolder folder = new RunFolder(path);
-    RunManifest manifest = new RunManifest(1, "echo", 2, 1, 1, List.of(), List.of(), false, null);
+    RunManifest manifest =
+        new RunManifest(1, "echo", 2, 1, 1, List.of(), List.of(), false, false, List.of(), null);
     byte[] body = MessageJson.bytes(MessageJson.MAPPER.readTree("{\"x\": 0.10000000000000000010}"));
     try (RunJournal journal = new RunJournal(folder, manifest, () -> 7)) {
       journal.event(RunEvent.DROP, journal.message("n0", "c1", "n1", body));

@@ -195,10 +195,6 @@ final class OpenOperations {
     return at < 0 ? 0 : invokedCompleted[at];
   }
 
-  int position() {
-    return position;
-  }
-
   /** Returns the bit of the operation that returns at this position. */
   long dueBit() {
     return 1L << slots[history.returns[position]];

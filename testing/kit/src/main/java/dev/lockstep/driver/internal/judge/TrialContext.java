@@ -414,10 +414,6 @@ public final class TrialContext {
         .toList();
   }
 
-  public SortedSet<String> observed() {
-    return observed;
-  }
-
   public SortedMap<String, Long> leftOut() {
     return leftOut;
   }

@@ -24,7 +24,6 @@ public final class Host {
   final List<SimulatedProcess> processes = new ArrayList<>();
 
   private final String name;
-  private final int number;
   private final InetAddress address;
   private final NetworkHost network;
   private final Disk disk;
@@ -36,7 +35,6 @@ public final class Host {
     }
     this.hosts = hosts;
     this.name = name;
-    this.number = number;
     address =
         InetAddress.getByAddress(name, new byte[] {127, 0, 0, (byte) (ADDRESS_OFFSET + number)});
     network = Network.current().addHost(address);
@@ -45,11 +43,6 @@ public final class Host {
 
   public String name() {
     return name;
-  }
-
-  /** Returns the position of this host among those of the run, which begins with 1. */
-  public int number() {
-    return number;
   }
 
   public InetAddress address() {
@@ -77,10 +70,6 @@ public final class Host {
     processes.add(process);
     process.start();
     return process;
-  }
-
-  public boolean hasPower() {
-    return powered;
   }
 
   /** Ends all processes at once. If the caller belongs to one of them, it does not continue. */

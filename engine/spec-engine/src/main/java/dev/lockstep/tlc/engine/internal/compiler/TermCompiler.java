@@ -245,11 +245,6 @@ public final class TermCompiler {
         translate(node, scope, mode, false), translate(node, scope, mode.primed(), false));
   }
 
-  /** Returns the term for {@code element \in set}; see {@link LazySets#member}. */
-  public Term member(Term element, Term set) {
-    return sets.member(element, set);
-  }
-
   /** Returns a term that enumerates a set; see {@link LazySets#enumeration}. */
   public Term enumeration(Term set) {
     return sets.enumeration(set);
