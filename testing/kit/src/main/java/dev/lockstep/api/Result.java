@@ -76,13 +76,7 @@ public final class Result {
     if (result.verdict() == Verdict.HOLDS) {
       return result;
     }
-    for (String methods :
-        Stream.concat(result.assessment.reason().stream(), result.assessment.warnings().stream())
-            .flatMap(each -> Stream.ofNullable(METHODS.get(each.code())))
-            .distinct()
-            .toList()) {
-      result = result.suggesting(methods);
-    }
+    result = result.withMethodsForCodes();
     Path file = null;
     try {
       file = ReportFolder.newFile(title + "-" + verb, ".html");
@@ -108,6 +102,18 @@ public final class Result {
 
   Result withNote(String line) {
     return new Result(assessment, text + "\n" + line, report, cause, violatedProperties);
+  }
+
+  Result withMethodsForCodes() {
+    Result result = this;
+    for (String methods :
+        Stream.concat(assessment.reason().stream(), assessment.warnings().stream())
+            .flatMap(each -> Stream.ofNullable(METHODS.get(each.code())))
+            .distinct()
+            .toList()) {
+      result = result.suggesting(methods);
+    }
+    return result;
   }
 
   /** Names the Java methods for options that the text suggests, unless the result holds. */

@@ -3,6 +3,10 @@ package dev.lockstep.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.Outcome;
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.tlc.Verdict;
 import java.io.File;
 import java.io.IOException;
@@ -15,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.jar.JarEntry;
@@ -61,6 +66,7 @@ final class DesignTest {
 
     assertThatThrownBy(result::assertHolds).hasMessageContaining("inconclusive");
     assertThatThrownBy(result::assertViolated).hasMessageContaining("inconclusive");
+    assertThat(result.toString()).contains("Design.withMaxStates for --budget-states");
   }
 
   @Test
@@ -140,10 +146,11 @@ final class DesignTest {
 
     assertThat(deadlock.toString()).contains("use Design.withoutDeadlockCheck for --no-deadlock");
     assertThat(OWNERS.with("Max", 2).check().toString()).doesNotContain("In Java");
+    Optional<Diagnostic> open = Optional.of(ResultCode.OPEN_OBLIGATION.with("not proved"));
+    Result proof = Result.of(new Assessment(Outcome.INCONCLUSIVE, open, List.of()), "");
+    assertThat(proof.withMethodsForCodes().toString()).contains("Design.withEffort for --effort");
     assertThat(OWNERS.record(log -> log.event("Grab").record()).toString())
         .contains("with --mapping", "use Design.withMapping for --mapping");
-    assertThat(OWNERS.withMaxStates(1).check().toString())
-        .contains("Design.withMaxStates for --budget-states");
     assertThat(
             module("VARIABLE x Init == x = \"--effort\" Next == x' = x Ok == x = \"\"")
                 .withInvariants("Ok")
