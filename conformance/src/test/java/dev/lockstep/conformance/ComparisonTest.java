@@ -1,7 +1,6 @@
 package dev.lockstep.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
@@ -24,14 +23,13 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.Scenario;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
-import dev.lockstep.trace.TraceHeader;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -226,17 +224,29 @@ class ComparisonTest {
   }
 
   @Test
-  void a_replay_rejects_an_event_with_several_steps() {
-    List<LoggedCall> calls =
-        List.of(LoggedCall.of("TMCommit", List.of()), LoggedCall.of("TMPrepare", List.of()));
-    Scenario scenario =
-        new Scenario(
-            "",
-            TraceHeader.of("TwoPhaseCommit", new TreeMap<>()),
-            List.of(TraceEvent.ANY.with(new Steps(calls, Steps.Stuttering.NEVER))));
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> small.replay(small.cluster(), scenario))
-        .withMessageContaining("names one action");
+  void a_replay_takes_all_steps_of_an_event() throws Exception {
+    Cluster<Message> wrong = mutant("presumes-abort");
+    Scenario single =
+        small.scenario(compare(wrong, Budget.UNLIMITED, 1).divergence().orElseThrow());
+    List<LoggedCall> calls = single.events().stream().map(Scenario::call).toList();
+    TraceEvent all = TraceEvent.ANY.with(new Steps(calls, Steps.Stuttering.NEVER));
+    Scenario composed = new Scenario("", single.header(), List.of(all));
+    assertThat(replay(wrong, composed, "TMAbort")).isEqualTo(Verdict.VIOLATED);
+
+    List<Replay.Stage> stages = stages(composed);
+    assertThat(stages).extracting(Replay.Stage::number).containsExactly(0, 1, 2);
+    assertThat(stages).allMatch(Replay.Stage::same);
+    assertThat(stages.get(1).before()).isEqualTo(stages.getFirst().before());
+    assertThat(stages.getLast().before()).isEqualTo(stages(single).getLast().before());
+  }
+
+  private List<Replay.Stage> stages(Scenario scenario) throws Exception {
+    Replay<Message> replay = small.replay(small.cluster(), scenario);
+    List<Replay.Stage> stages = new ArrayList<>();
+    for (var stage = replay.next(); stage.isPresent(); stage = replay.next()) {
+      stages.add(stage.get());
+    }
+    return stages;
   }
 
   private Verdict replay(Cluster<Message> cluster, Scenario scenario, String optionalAction)

@@ -285,9 +285,8 @@ public final class LoadedModel<M> implements AutoCloseable {
   }
 
   /**
-   * Replays the steps of a scenario on both the code and the spec.
-   *
-   * @throws IllegalArgumentException if an event of the scenario has several steps
+   * Replays the steps of a scenario on both the code and the spec. If an event has several steps,
+   * all of them are replayed, and the event gives one {@link Replay.Stage}.
    */
   public Replay<M> replay(Cluster<M> cluster, Scenario scenario) throws SpecException {
     return new Replay<>(spec, binding, cluster, scenario);

@@ -15,6 +15,7 @@ import dev.lockstep.trace.LoggedCall;
 import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.Scenario;
+import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -77,13 +78,6 @@ public final class Replay<M> {
 
   Replay(Spec spec, Binding<M> binding, Cluster<M> cluster, Scenario scenario)
       throws SpecException {
-    for (TraceEvent event : scenario.events()) {
-      if (event.steps().composed()) {
-        throw new IllegalArgumentException(
-            "an event of a scenario names one action with all its arguments; this is "
-                + event.steps());
-      }
-    }
     WorldIndex worlds = new WorldIndex(/* sampleRate= */ 0);
     worlds.addRoot();
     this.spec = spec;
@@ -122,7 +116,7 @@ public final class Replay<M> {
     Stage stage =
         taken == 0
             ? start()
-            : taken <= events.size() ? step(events.get(taken - 1)) : compareFinalSteps();
+            : taken <= events.size() ? steps(events.get(taken - 1)) : compareFinalSteps();
     if (!stage.same()) {
       verdict = Verdict.VIOLATED;
     }
@@ -137,9 +131,36 @@ public final class Replay<M> {
     return new Stage(0, "", values, Optional.of(values), wanted, same, Optional.empty(), "");
   }
 
+  /** Takes the steps of an event, and describes the one that ends the replay or else all. */
+  private Stage steps(TraceEvent event) throws SpecException {
+    Stage first = step(event);
+    if (!event.steps().composed() || !first.same() || finished) {
+      return first;
+    }
+    Stage rest = steps(withoutFirstStep(event));
+    return !rest.same() || finished
+        ? rest
+        : new Stage(
+            taken,
+            first.action() + ", then " + rest.action(),
+            first.before(),
+            rest.code(),
+            rest.spec(),
+            true,
+            Optional.empty(),
+            "");
+  }
+
+  private static TraceEvent withoutFirstStep(TraceEvent event) {
+    List<LoggedCall> calls = event.steps().calls();
+    return event.with(new Steps(calls.subList(1, calls.size()), event.steps().stuttering()));
+  }
+
+  /** Takes the first step of an event. */
   private Stage step(TraceEvent event) throws SpecException {
     Map<String, TlaValue> before = encoding.values(world);
-    String action = event.steps().toString();
+    String action =
+        event.steps().composed() ? Scenario.call(event).toString() : event.steps().toString();
     List<Transition<M>> transitions;
     try {
       transitions = cluster.transitions(world);
@@ -181,13 +202,19 @@ public final class Replay<M> {
       List<Map<String, TlaValue>> code,
       List<Map<String, TlaValue>> allowed)
       throws SpecException {
-    int chosen = indexOfLogged(code, event.state());
+    int chosen =
+        event.steps().composed() && codeSteps.size() > 1
+            ? indexOfContinuing(codeSteps, withoutFirstStep(event))
+            : indexOfLogged(code, event.state());
     Optional<Map<String, TlaValue>> inCode =
         chosen < 0 ? Optional.empty() : Optional.of(code.get(chosen));
     int wanted = inCode.map(allowed::indexOf).orElse(-1);
     boolean neither = code.isEmpty() && allowed.isEmpty();
     boolean omitted =
-        code.isEmpty() && event.action().filter(actionsWithLatitude::contains).isPresent();
+        code.isEmpty()
+            && event.steps().calls().stream()
+                .limit(1)
+                .anyMatch(call -> actionsWithLatitude.contains(call.action()));
     boolean same = wanted >= 0 || neither || omitted;
     int nearest = wanted >= 0 ? wanted : indexOfLogged(allowed, event.state());
     Optional<Conjunct> reason =
@@ -281,7 +308,37 @@ public final class Replay<M> {
 
   private static boolean isCall(TraceEvent event, ActionCall call) {
     List<LoggedCall> calls = event.steps().calls();
-    return !calls.isEmpty() && LoggedCalls.matches(calls.getLast(), call);
+    return !calls.isEmpty() && LoggedCalls.matches(calls.getFirst(), call);
+  }
+
+  /**
+   * Returns the index of a step after which the code can take the rest of an event. A step that
+   * leads to the logged values is preferred, and the result is 0 if no step fits.
+   */
+  private int indexOfContinuing(List<Transition<M>> steps, TraceEvent rest) {
+    for (TraceEvent wanted : List.of(rest, TraceEvent.ANY.with(rest.steps()))) {
+      for (int i = 0; i < steps.size(); i++) {
+        if (canTake(steps.get(i).target(), wanted)) {
+          return i;
+        }
+      }
+    }
+    return 0;
+  }
+
+  private boolean canTake(World<M> from, TraceEvent event) {
+    try {
+      return cluster.transitions(from).stream()
+          .filter(step -> isCall(event, encoding.call(step.action())))
+          .anyMatch(
+              step ->
+                  event.steps().composed()
+                      ? canTake(step.target(), withoutFirstStep(event))
+                      : agrees(encoding.values(step.target()), event.state()));
+    } catch (RuntimeException e) {
+      // The replay follows this step, and so reports the failure.
+      return true;
+    }
   }
 
   /**
