@@ -2,6 +2,7 @@ package dev.lockstep.core.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.lockstep.core.Composed;
 import dev.lockstep.core.NodeId;
 import java.util.AbstractList;
 import java.util.AbstractMap;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * wraps this map with {@link Collections#unmodifiableSortedMap} before it returns it.
  */
 @SuppressWarnings("JdkObsolete") // The records that hold counts declare them as a SortedMap.
-public final class NodeCounts extends AbstractMap<NodeId, Long> implements SortedMap<NodeId, Long> {
+public final class NodeCounts extends AbstractMap<NodeId, Long>
+    implements SortedMap<NodeId, Long>, Composed {
 
   /** The map without entries. */
   public static final NodeCounts EMPTY = of(new NodeId[0], new long[0]);
@@ -45,6 +47,11 @@ public final class NodeCounts extends AbstractMap<NodeId, Long> implements Sorte
     this.nodes = nodes;
     this.blocks = blocks;
     this.lowerBound = lowerBound;
+  }
+
+  @Override
+  public Object content() {
+    return Collections.unmodifiableSortedMap(this);
   }
 
   /** Returns a map with the given entries. It ignores the order of the given map. */

@@ -216,7 +216,8 @@ public final class Log implements Composed {
   }
 
   /** An unmodifiable view of a range of entries. */
-  private static final class EntryRange extends AbstractList<Entry> implements RandomAccess {
+  private static final class EntryRange extends AbstractList<Entry>
+      implements RandomAccess, Composed {
     private final Entries entries;
     private final int start;
     private final int size;
@@ -225,6 +226,11 @@ public final class Log implements Composed {
       this.entries = entries;
       this.start = start;
       this.size = size;
+    }
+
+    @Override
+    public Object content() {
+      return subList(0, size);
     }
 
     @Override

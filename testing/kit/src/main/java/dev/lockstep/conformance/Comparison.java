@@ -2,9 +2,11 @@ package dev.lockstep.conformance;
 
 import static dev.lockstep.kit.internal.Tasks.since;
 
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.conformance.WorldExpansion.CodeStep;
 import dev.lockstep.conformance.WorldExpansion.Mismatch;
 import dev.lockstep.conformance.WorldExpansion.Source;
+import dev.lockstep.conformance.WorldFingerprinter.Hidden;
 import dev.lockstep.conformance.WorldFingerprinter.Identity;
 import dev.lockstep.tlc.Reduction;
 import dev.lockstep.tlc.Spec;
@@ -44,6 +46,13 @@ import org.jspecify.annotations.Nullable;
  * have the same fingerprint is the same as for TLC's states (see {@link WorldFingerprinter}). A run
  * that has to be reported is reconstructed from the steps.
  *
+ * <p><b>Hidden content.</b> Equal worlds can differ in the order of a set or a map, or in a field
+ * that a hand-written {@code equals} ignores. If the search has merged such worlds and has found no
+ * difference, a second search keeps them apart, and gives the verdict. Hidden content may have no
+ * bound, so the second search ends as inconclusive if it grows far beyond the first. A {@link
+ * dev.lockstep.core.Composed} value declares its content, and its other fields are ignored. A
+ * checkpoint covers only the first search, because the order of a set can differ between JVMs.
+ *
  * <p><b>Constraints.</b> If the configuration has a CONSTRAINT, steps to states that violate the
  * constraint are compared but not followed, as in TLC. Guards that bound a model are applied to the
  * code by {@link LoadedModel#restrict}.
@@ -76,6 +85,7 @@ public final class Comparison<M> {
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
 
   private final Spec spec;
+  private final Binding<M> binding;
   private final Cluster<M> cluster;
   private final ComparisonOptions options;
   private final WorldEncoder<M> encoding;
@@ -88,6 +98,9 @@ public final class Comparison<M> {
   private final ToLongFunction<SpecState> stateClasses;
   private final ArrayDeque<Source<M>> queue = new ArrayDeque<>();
   private final long start = System.nanoTime();
+
+  /** The limit of the second search, which is empty in the first. */
+  private final Optional<ContentLimit> contentLimit;
 
   /**
    * When new comparisons began, in nanoseconds. Catching up with a checkpoint does not count
@@ -121,10 +134,17 @@ public final class Comparison<M> {
     }
   }
 
-  private Comparison(Spec spec, Binding<M> binding, Cluster<M> cluster, ComparisonOptions options)
+  private Comparison(
+      Spec spec,
+      Binding<M> binding,
+      Cluster<M> cluster,
+      ComparisonOptions options,
+      Optional<ContentLimit> contentLimit)
       throws SpecException {
     Reduction reduction = reduction(spec);
     this.spec = spec;
+    this.binding = binding;
+    this.contentLimit = contentLimit;
     this.cluster = cluster;
     this.options = options;
     this.symmetric = !reduction.permutations().isEmpty();
@@ -132,7 +152,9 @@ public final class Comparison<M> {
     this.stateClasses = SymmetryClasses.hasherOf(spec);
     this.encoding = new WorldEncoder<>(spec, binding);
     this.identities = new WorldFingerprinter<>(cluster.nodes(), reduction.permutations());
-    this.matcher = new StepMatcher<>(spec, cluster, encoding, identities, worlds, symmetric);
+    this.matcher =
+        new StepMatcher<>(
+            spec, cluster, encoding, identities, worlds, symmetric, contentLimit.isPresent());
     this.finder = new DivergenceExplainer<>(spec, cluster, encoding, worlds);
     this.counters = new ComparisonCounters(binding.latitude());
   }
@@ -192,7 +214,7 @@ public final class Comparison<M> {
   public static <M> ComparisonReport run(
       Spec spec, Binding<M> binding, Cluster<M> cluster, ComparisonOptions options)
       throws SpecException, CheckpointException {
-    return new Comparison<>(spec, binding, cluster, options).run();
+    return new Comparison<>(spec, binding, cluster, options, Optional.empty()).run();
   }
 
   private ComparisonReport run() throws SpecException, CheckpointException {
@@ -226,10 +248,42 @@ public final class Comparison<M> {
         }
       }
     }
-    return deleteCheckpoint(report(Optional.empty(), Optional.empty()));
+    return matcher.hasMergedContents() && contentLimit.isEmpty()
+        ? searchByContent()
+        : deleteCheckpoint(report(Optional.empty(), Optional.empty()));
+  }
+
+  /** Runs the second search, within the rest of the budget. */
+  private ComparisonReport searchByContent() throws SpecException, CheckpointException {
+    Optional<String> unsaved = save();
+    Comparison<M> second =
+        new Comparison<>(
+            spec,
+            binding,
+            cluster,
+            ComparisonOptions.DEFAULT
+                .withBudget(options.budget())
+                .withThreads(options.threads())
+                .withListener(options.listener())
+                .withStop(options.stop())
+                .withMembers(options.members()),
+            Optional.of(ContentLimit.beyond(worlds.size(), depth)));
+    second.budgetStartNanos = budgetStartNanos;
+    second.elapsedBeforeResume = elapsed();
+    ComparisonReport report = second.run();
+    return report.exhausted().isPresent()
+        ? report(Optional.empty(), report.exhausted().map(why -> why + unsaved.orElse("")))
+        : deleteCheckpoint(report);
   }
 
   private Optional<String> exhausted() {
+    if (contentLimit.isPresent() && contentLimit.get().isExceeded(worlds.size(), depth)) {
+      return Optional.of(
+          "equal states of the code keep differing in the order of a set or in a field that"
+              + " equals ignores. If that cannot influence a step, implement Composed and leave it"
+              + " out of the content"
+              + ResultCode.HIDDEN_CONTENT.tag());
+    }
     return options.stop().getAsBoolean()
         ? Optional.of(INTERRUPTED)
         : options.budget().reached(worlds.states(), since(budgetStartNanos));
@@ -248,9 +302,11 @@ public final class Comparison<M> {
     if (!wanted.equals(List.of(state))) {
       return Optional.of(finder.differentInitialState(world, wanted));
     }
-    Identity identity = identities.neighbourhoodOf(world).identity();
+    WorldFingerprinter<M>.Neighbourhood first = identities.neighbourhoodOf(world);
+    Hidden hidden = first.hidden(world, first.identity());
+    Identity identity = matcher.storedIdentity(first.identity(), hidden);
     long key = encoding.key(world);
-    worlds.add(identity.ofClass(), key, stateClass(state, key));
+    worlds.add(identity.ofClass(), hidden.ofClass(), key, stateClass(state, key));
     markSampled(identity);
     queue.add(new Source<>(worlds.addRoot(), world, 0, state, true, Source.FIRST));
     return Optional.empty();
@@ -303,11 +359,15 @@ public final class Comparison<M> {
     }
     for (CodeStep<M> step : expansion.leads()) {
       Identity identity = step.identity();
-      if (!step.isKnown() && !worlds.containsClass(matcher.classOf(step))) {
+      int known = worlds.find(identity.ofClass());
+      if (known < 0) {
         addClass(source, matcher.completed(step));
-      } else if (worlds.addIfSampled(identity.exact())) {
+        continue;
+      }
+      matcher.noteMerge(known, step.hidden());
+      if (worlds.addIfSampled(identity.exact())) {
         counters.countMember();
-        enqueue(source, step, /* counts= */ false, worlds.find(identity.ofClass()));
+        enqueue(source, step, /* counts= */ false, known);
       }
     }
   }
@@ -316,7 +376,8 @@ public final class Comparison<M> {
   private void addClass(Source<M> source, CodeStep<M> step) {
     if (step.isWithin()) {
       long stateClass = stateClass(step.state(), step.key());
-      boolean firstOfItsState = worlds.add(matcher.classOf(step), step.key(), stateClass);
+      boolean firstOfItsState =
+          worlds.add(step.identity().ofClass(), step.hidden(), step.key(), stateClass);
       markSampled(step.identity());
       enqueue(source, step, firstOfItsState, Source.FIRST);
     }

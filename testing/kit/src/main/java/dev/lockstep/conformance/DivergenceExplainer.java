@@ -134,8 +134,9 @@ final class DivergenceExplainer<M> {
     }
     World<M> world = cluster.initial();
     RunBuilder<M> run = new RunBuilder<>(encoding, world);
+    ContentHasher contents = new ContentHasher();
     for (int step : steps) {
-      List<Transition<M>> transitions = cluster.transitions(world);
+      List<Transition<M>> transitions = contents.withResentMessages(cluster.transitions(world));
       if (step >= transitions.size()) {
         break;
       }

@@ -11,6 +11,8 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.EngineErrors;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Model checks the code alone. It searches all worlds (global states) of a cluster breadth first,
  * and checks the spec's invariants in each. Steps are not compared with the spec, so code that
  * deviates from the spec but keeps its invariants passes.
+ *
+ * <p>As in a {@link Comparison}, a second search follows if equal worlds differ in hidden content.
  *
  * @param <M> the message type of the protocol
  */
@@ -44,9 +48,16 @@ public final class Exploration<M> {
   private final WorldEncoder<M> encoding;
   private final Set<World<M>> sound;
   private final boolean constrained;
-  private final Map<World<M>, Reached<M>> reached = new HashMap<>();
+  private final ContentHasher contents = new ContentHasher();
+  private final Map<Object, Reached<M>> reached = new HashMap<>();
 
-  private record Reached<M>(World<M> world, @Nullable Reached<M> parent, @Nullable Action action) {}
+  /** A world, with the hash of its hidden content or else 0. */
+  private record Reached<M>(
+      World<M> world,
+      long hidden,
+      int depth,
+      @Nullable Reached<M> parent,
+      @Nullable Action action) {}
 
   /**
    * A violated property.
@@ -60,7 +71,8 @@ public final class Exploration<M> {
   /**
    * The result of an exploration.
    *
-   * @param verdict holds, violated, or inconclusive if the budget ran out
+   * @param verdict holds, violated, or inconclusive if the budget ran out or if equal worlds kept
+   *     differing in hidden content
    * @param worlds the number of worlds that were reached
    */
   public record Report(
@@ -96,20 +108,24 @@ public final class Exploration<M> {
       Set<World<M>> sound,
       Budget budget)
       throws SpecException {
-    return new Exploration<>(spec, binding, cluster, invariants, sound).run(budget);
+    return new Exploration<>(spec, binding, cluster, invariants, sound)
+        .run(budget, System.nanoTime(), Optional.empty());
   }
 
-  private Report run(Budget budget) throws SpecException {
-    long start = System.nanoTime();
+  /** Searches the worlds. With a limit, the search distinguishes them by their hidden content. */
+  private Report run(Budget budget, long start, Optional<ContentLimit> limit) throws SpecException {
     ArrayDeque<Reached<M>> queue = new ArrayDeque<>();
-    Reached<M> first = new Reached<>(cluster.initial(), null, null);
-    reached.put(first.world(), first);
-    queue.add(first);
+    Reached<M> source = new Reached<>(cluster.initial(), hidden(cluster.initial()), 0, null, null);
+    reached.clear();
+    reached.put(key(source, limit), source);
+    queue.add(source);
+    boolean hasMergedContents = false;
     while (!queue.isEmpty()) {
-      if (budget.reached(reached.size(), since(start)).isPresent()) {
+      source = queue.remove();
+      if (budget.reached(reached.size(), since(start)).isPresent()
+          || (limit.isPresent() && limit.get().isExceeded(reached.size(), source.depth()))) {
         return report(Verdict.INCONCLUSIVE, start, Optional.empty());
       }
-      Reached<M> source = queue.remove();
       Optional<Violation> violation = findViolation(source);
       if (violation.isPresent()) {
         return report(Verdict.VIOLATED, start, violation);
@@ -118,12 +134,26 @@ public final class Exploration<M> {
         continue;
       }
       try {
-        for (Transition<M> transition : cluster.transitions(source.world())) {
+        List<Transition<M>> transitions = cluster.transitions(source.world());
+        if (source.hidden() != 0 || !transitions.stream().allMatch(Exploration::sendsOnlyPlain)) {
+          transitions = contents.withResentMessages(transitions);
+        }
+        for (Transition<M> transition : transitions) {
           World<M> target = transition.target();
-          if (!reached.containsKey(target)) {
-            Reached<M> next = new Reached<>(target, source, transition.action());
-            reached.put(target, next);
+          boolean isPlain =
+              source.hidden() == 0 && ContentHasher.isPlainStep(source.world(), transition);
+          Reached<M> next =
+              new Reached<>(
+                  target,
+                  isPlain ? 0 : hidden(target),
+                  source.depth() + 1,
+                  source,
+                  transition.action());
+          Reached<M> known = reached.putIfAbsent(key(next, limit), next);
+          if (known == null) {
             queue.add(next);
+          } else {
+            hasMergedContents |= known.hidden() != next.hidden();
           }
         }
       } catch (EngineErrors.Disagreement notOfTheCode) {
@@ -135,11 +165,30 @@ public final class Exploration<M> {
             Optional.of(new Violation(NO_EXCEPTION, run(source), e.toString())));
       }
     }
-    return report(Verdict.HOLDS, start, Optional.empty());
+    return hasMergedContents
+        ? run(budget, start, Optional.of(ContentLimit.beyond(reached.size(), source.depth())))
+        : report(Verdict.HOLDS, start, Optional.empty());
+  }
+
+  private static boolean sendsOnlyPlain(Transition<?> step) {
+    return ContentHasher.isPlain(step.sent(), null);
+  }
+
+  private static Object key(Reached<?> at, Optional<ContentLimit> limit) {
+    return limit.isPresent() ? List.of(at.world(), at.hidden()) : at.world();
+  }
+
+  private long hidden(World<M> world) {
+    List<Object> parts =
+        new ArrayList<>(Arrays.asList(WorldFingerprinter.partsOf(world.network())));
+    for (int node = 0; node < world.nodes().size(); node++) {
+      parts.add(world.status(node));
+    }
+    return ContentHasher.isPlain(parts, null) ? 0 : contents.hash(parts, 0);
   }
 
   private Optional<Violation> findViolation(Reached<M> at) throws SpecException {
-    if (sound.contains(at.world())) {
+    if (at.hidden() == 0 && sound.contains(at.world())) {
       return Optional.empty();
     }
     SpecState state;
@@ -155,7 +204,7 @@ public final class Exploration<M> {
         return Optional.of(new Violation(invariant, run(at), ""));
       }
     }
-    if (sound.size() < MAX_CACHED_WORLDS) {
+    if (at.hidden() == 0 && sound.size() < MAX_CACHED_WORLDS) {
       sound.add(at.world());
     }
     return Optional.empty();

@@ -124,6 +124,14 @@ public final class MessageBag<M extends Comparable<? super M>> implements Networ
     return new MessageBag<>(kind, changed);
   }
 
+  /** Returns this bag with {@code message} in place of the equal messages that are in flight. */
+  @SuppressWarnings("unchecked") // the message was sent through this bag
+  MessageBag<M> replacing(Object message) {
+    SortedMap<M, Integer> changed = new TreeMap<>(copies);
+    changed.put((M) message, changed.remove(message));
+    return new MessageBag<>(kind, changed);
+  }
+
   /** Returns the number of copies of each message in flight, in the form that the spec uses. */
   @Override
   public Object content() {

@@ -196,6 +196,13 @@ public final class MessageSet<M extends Comparable<? super M>> implements Networ
         : Optional.empty();
   }
 
+  /** Returns this set with {@code message} in place of the equal message that is in flight. */
+  MessageSet<M> replacing(Object message) {
+    Object[] changed = messages.clone();
+    changed[Arrays.binarySearch(messages, message)] = message;
+    return new MessageSet<>(kind, changed);
+  }
+
   private MessageSet<M> minus(int index) {
     Object[] left = new Object[messages.length - 1];
     System.arraycopy(messages, 0, left, 0, index);

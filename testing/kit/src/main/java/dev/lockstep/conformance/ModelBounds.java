@@ -90,9 +90,10 @@ final class ModelBounds<M> {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // equal worlds can map to different states
   private CachedWorld<M> cacheFor(World<M> world) {
     CachedWorld<M> cached = last.get();
-    if (cached == null || !cached.world().equals(world)) {
+    if (cached == null || cached.world() != world) {
       cached = new CachedWorld<>(world, encoding.state(world), List.of(), new HashMap<>());
       last.set(cached);
     }

@@ -90,7 +90,8 @@ public final class Replay<M> {
             encoding,
             new WorldFingerprinter<>(cluster.nodes(), List.of()),
             worlds,
-            /* symmetric= */ false);
+            /* symmetric= */ false,
+            /* byContent= */ false);
     this.finder = new DivergenceExplainer<>(spec, cluster, encoding, worlds);
     this.events = scenario.events();
     this.initial = spec.initialStates();

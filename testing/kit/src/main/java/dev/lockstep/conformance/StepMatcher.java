@@ -4,6 +4,7 @@ import dev.lockstep.conformance.WorldEncoder.Label;
 import dev.lockstep.conformance.WorldExpansion.CodeStep;
 import dev.lockstep.conformance.WorldExpansion.Mismatch;
 import dev.lockstep.conformance.WorldExpansion.Source;
+import dev.lockstep.conformance.WorldFingerprinter.Hidden;
 import dev.lockstep.conformance.WorldFingerprinter.Identity;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -33,14 +34,22 @@ final class StepMatcher<M> {
   private final WorldIndex worlds;
   private final boolean symmetric;
   private final boolean constrained;
+  private final boolean byContent;
+  private volatile boolean hasMergedContents;
 
+  /**
+   * Creates a matcher.
+   *
+   * @param byContent whether worlds that differ only in hidden content form separate classes
+   */
   StepMatcher(
       Spec spec,
       Cluster<M> cluster,
       WorldEncoder<M> encoding,
       WorldFingerprinter<M> identities,
       WorldIndex worlds,
-      boolean symmetric) {
+      boolean symmetric,
+      boolean byContent) {
     this.spec = spec;
     this.cluster = cluster;
     this.encoding = encoding;
@@ -48,6 +57,37 @@ final class StepMatcher<M> {
     this.worlds = worlds;
     this.symmetric = symmetric;
     this.constrained = spec.reduction().constraints();
+    this.byContent = byContent;
+    if (byContent) {
+      identities.expectHiddenContent();
+    }
+  }
+
+  /** Returns whether worlds with different hidden content have been put into one class. */
+  boolean hasMergedContents() {
+    return hasMergedContents;
+  }
+
+  /** Records that a world with the given hidden content belongs to a known class. */
+  void noteMerge(int known, long hidden) {
+    if (worlds.hidden(known) != hidden) {
+      hasMergedContents = true;
+    }
+  }
+
+  /** Returns the identity under which the search stores a world. */
+  Identity storedIdentity(Identity identity, Hidden hidden) {
+    if (hidden.breaksSymmetry()) {
+      hasMergedContents = true;
+    }
+    return byContent
+        ? new Identity(
+            identity.exact() + hidden.exact(),
+            identity.ofClass() + hidden.ofClass(),
+            identity.permuted(),
+            identity.statuses(),
+            identity.network())
+        : identity;
   }
 
   /** Expands worlds, and returns the results in the same order. */
@@ -139,9 +179,19 @@ final class StepMatcher<M> {
       WorldFingerprinter<M>.Neighbourhood neighbourhood,
       List<Mismatch<M>> mismatches) {
     List<Transition<M>> transitions = transitions(source, neighbourhood, mismatches);
+    if (byContent) {
+      transitions = identities.withResentMessages(transitions);
+    }
     Identity[] targets = new Identity[transitions.size()];
+    long[] contents = new long[targets.length];
     for (int i = 0; i < targets.length; i++) {
-      targets[i] = neighbourhood.identity(transitions.get(i).target());
+      Identity identity = neighbourhood.identity(transitions.get(i).target());
+      Hidden hidden = neighbourhood.hidden(transitions.get(i), identity);
+      targets[i] = storedIdentity(identity, hidden);
+      contents[i] = hidden.ofClass();
+    }
+    if (!hasMergedContents && identities.withResentMessages(transitions).size() > targets.length) {
+      hasMergedContents = true;
     }
     // The index is too large for the processor's cache. In a loop of their own, lookups overlap.
     int[] classes = new int[targets.length];
@@ -152,7 +202,7 @@ final class StepMatcher<M> {
     for (int i = 0; i < targets.length; i++) {
       Transition<M> transition = transitions.get(i);
       try {
-        steps.add(codeStep(i, transition, targets[i], classes[i]));
+        steps.add(codeStep(i, transition, targets[i], contents[i], classes[i]));
       } catch (IllegalArgumentException e) {
         mismatches.add(
             new Mismatch.NoSuchState<>(transition.action(), String.valueOf(e.getMessage())));
@@ -166,14 +216,13 @@ final class StepMatcher<M> {
       WorldFingerprinter<M>.Neighbourhood neighbourhood,
       List<Mismatch<M>> mismatches) {
     try {
-      int before = contentHash(source.world());
       List<Transition<M>> transitions = cluster.transitions(source.world());
       boolean again =
           source.number() < FULLY_RECHECKED_WORLDS
               || (neighbourhood.identity().exact() & (RECHECK_SAMPLE_RATE - 1)) == 0;
       if (again && !cluster.transitions(source.world()).equals(transitions)) {
         mismatches.add(new Mismatch.NotAFunction<>());
-      } else if (contentHash(source.world()) != before) {
+      } else if (neighbourhood.isModified()) {
         mismatches.add(
             new Mismatch.CodeFailed<>(
                 new IllegalStateException(
@@ -188,38 +237,16 @@ final class StepMatcher<M> {
     }
   }
 
-  /** Hashes a world without the hash codes that the world and its network have cached. */
-  private static int contentHash(World<?> world) {
-    int hash = world.network().messages().hashCode();
-    for (int node = 0; node < world.nodes().size(); node++) {
-      hash = 31 * hash + world.status(node).hashCode();
-    }
-    return hash;
-  }
-
-  private CodeStep<M> codeStep(int index, Transition<M> transition, Identity identity, int known) {
+  private CodeStep<M> codeStep(
+      int index, Transition<M> transition, Identity identity, long hidden, int known) {
     Label label = encoding.label(transition.action());
-    boolean hasKey = known >= 0 && !symmetric && !identities.hasIgnoredOrder();
+    if (known >= 0) {
+      noteMerge(known, hidden);
+    }
+    // A variable may show hidden content, and the members of a symmetry class have different keys.
+    boolean hasKey = known >= 0 && !symmetric && worlds.hidden(known) == hidden;
     long key = hasKey ? worlds.key(known) : encoding.key(transition.target());
-    boolean isKnown = known >= 0 && (hasKey || !isOtherState(known, key));
-    return new CodeStep<>(index, transition, label, identity, key, isKnown, null, true);
-  }
-
-  /**
-   * Returns the class of a step's target. Worlds that differ only in the order of a set have one
-   * fingerprint, but they form separate classes if they map to different states.
-   */
-  long classOf(CodeStep<M> step) {
-    long ofClass = step.identity().ofClass();
-    int known = identities.hasIgnoredOrder() ? worlds.find(ofClass) : -1;
-    return known >= 0 && isOtherState(known, step.key())
-        ? HashMixer.of(ofClass, step.key())
-        : ofClass;
-  }
-
-  /** Under symmetry, the members of a class are expected to have different keys. */
-  private boolean isOtherState(int known, long key) {
-    return !symmetric && key != worlds.key(known);
+    return new CodeStep<>(index, transition, label, identity, hidden, key, known >= 0, null, true);
   }
 
   /**
@@ -253,6 +280,7 @@ final class StepMatcher<M> {
         step.transition(),
         step.label(),
         step.identity(),
+        step.hidden(),
         step.key(),
         /* isKnown= */ false,
         state,

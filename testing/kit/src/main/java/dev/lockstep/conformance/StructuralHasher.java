@@ -13,9 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.Spliterator;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,9 +25,8 @@ import org.jspecify.annotations.Nullable;
  * every JVM. A {@link Network} or a {@link Composed} value is hashed by its content.
  *
  * <p>Any other object is stored and given a number when it is first seen. A later object gets the
- * same number if it {@code equals} the stored object. This numbering is exact, but it has three
- * drawbacks: it costs memory, the hash differs between JVMs, and names inside the object cannot be
- * permuted.
+ * same number if it {@code equals} the stored object. This numbering has three drawbacks: it costs
+ * memory, the hash differs between JVMs, and names inside the object cannot be permuted.
  *
  * <p>A value can be hashed under a permutation of names. Each name in the value is then replaced by
  * the name to which the permutation maps it, so the result equals the hash of the renamed value.
@@ -58,7 +54,6 @@ final class StructuralHasher {
   private final List<Map<String, String>> renamings;
   private final ConcurrentMap<Object, Long> numbers = new ConcurrentHashMap<>();
   private final AtomicLong lastNumber = new AtomicLong();
-  private volatile boolean hasIgnoredOrder;
 
   /**
    * The information that is needed to hash the objects of a class.
@@ -105,9 +100,9 @@ final class StructuralHasher {
     return renamings.size();
   }
 
-  /** Returns whether a hashed set or map had an order of its own, such as that of insertion. */
-  boolean hasIgnoredOrder() {
-    return hasIgnoredOrder;
+  /** Returns a hash of the name of a class. */
+  static long nameOf(Class<?> type) {
+    return SHAPES.get(type).name();
   }
 
   /** Returns the hashes of {@code value} under every permutation. */
@@ -171,7 +166,8 @@ final class StructuralHasher {
     return hash;
   }
 
-  private static @Nullable Object get(MethodHandle component, Object value) {
+  /** Reads a component or a field. */
+  static @Nullable Object get(MethodHandle component, Object value) {
     try {
       return component.invokeExact(value);
     } catch (RuntimeException | Error e) {
@@ -195,7 +191,6 @@ final class StructuralHasher {
 
   /** Sums the mixed hashes of the elements, so that their order does not matter. */
   private long hashUnordered(Set<?> set, int renaming) {
-    noteOrder(set);
     long sum = 0;
     for (Object element : set) {
       sum += HashMixer.of(hash(element, renaming));
@@ -203,20 +198,7 @@ final class StructuralHasher {
     return sum;
   }
 
-  /** Asks the spliterator, because an unmodifiable view hides the class of its collection. */
-  private void noteOrder(Set<?> set) {
-    if (!hasIgnoredOrder && set.size() > 1 && !(set instanceof SortedSet)) {
-      int traits = set.spliterator().characteristics();
-      if ((traits & (Spliterator.ORDERED | Spliterator.SORTED)) == Spliterator.ORDERED) {
-        hasIgnoredOrder = true;
-      }
-    }
-  }
-
   private long hashMap(Map<?, ?> map, int renaming) {
-    if (!(map instanceof SortedMap)) {
-      noteOrder(map.keySet());
-    }
     long sum = 0;
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       sum += HashMixer.of(hash(entry.getKey(), renaming), hash(entry.getValue(), renaming));

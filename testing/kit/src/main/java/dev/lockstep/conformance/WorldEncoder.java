@@ -18,11 +18,13 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the states (worlds) and actions of the code to states and actions of the spec. The same
  * values occur in many worlds, so the conversions of recently seen values and actions are cached.
+ * The caches rely on {@code equals} only where it compares all components.
  *
  * <p>This class is thread-safe.
  */
@@ -35,7 +37,8 @@ final class WorldEncoder<M> {
   private final Spec spec;
   private final Codec codec;
   private final List<Variable<M>> variables = new ArrayList<>();
-  private final Map<Action, Label> actions = new ConcurrentHashMap<>();
+  private final ContentHasher contents = new ContentHasher();
+  private final Map<Object, Label> actions = new ConcurrentHashMap<>();
   private final HashCache<Encoded> messages = new HashCache<>(MESSAGE_CACHE_SIZE);
 
   /**
@@ -87,7 +90,9 @@ final class WorldEncoder<M> {
       Encoded last = variable.last().get();
       if (last == null || !last.isOf(value, hash)) {
         last = new Encoded(value, hash, encode(value));
-        variable.last().set(last);
+        if (isCacheable(value)) {
+          variable.last().set(last);
+        }
       }
       values.put(variable.name(), last.tla());
     }
@@ -121,15 +126,29 @@ final class WorldEncoder<M> {
   private long fingerprint(Variable<M> variable, World<M> world) {
     Object value = variable.value().apply(world);
     Long known = variable.fingerprints().get(value);
+    return known != null
+        ? known
+        : cached(variable.fingerprints(), value, value, () -> spec.fingerprint(encode(value)));
+  }
+
+  /**
+   * Returns the entry for a key that a cache lacks. If {@code equals} may ignore a part of the
+   * key's content, the entry is stored under the key together with a hash of that content.
+   */
+  private <V> V cached(Map<Object, V> cache, Object key, Object content, Supplier<V> compute) {
+    Object exact = isCacheable(content) ? key : new ContentKey(key, contents.hash(content, 0));
+    V known = exact instanceof ContentKey ? cache.get(exact) : null;
     if (known == null) {
-      known = spec.fingerprint(encode(value));
-      if (variable.fingerprints().size() >= MAX_CACHE_SIZE) {
-        variable.fingerprints().clear();
+      known = compute.get();
+      if (cache.size() >= MAX_CACHE_SIZE) {
+        cache.clear();
       }
-      variable.fingerprints().put(value, known);
+      cache.put(exact, known);
     }
     return known;
   }
+
+  private record ContentKey(Object value, long content) {}
 
   /** Returns a fingerprint of a step, from its action and the key of its target. */
   static long stepKey(Label action, long target) {
@@ -203,21 +222,24 @@ final class WorldEncoder<M> {
   /** Returns the action in the spec's notation, with its hash. */
   Label label(Action action) {
     Label known = actions.get(action);
-    if (known == null) {
-      ActionCall call =
-          new ActionCall(action.name(), action.arguments().stream().map(codec::encode).toList());
-      known = new Label(call);
-      if (actions.size() >= MAX_CACHE_SIZE) {
-        actions.clear();
-      }
-      actions.put(action, known);
-    }
-    return known;
+    return known != null
+        ? known
+        : cached(actions, action, action.arguments(), () -> newLabel(action));
+  }
+
+  private Label newLabel(Action action) {
+    return new Label(
+        new ActionCall(action.name(), action.arguments().stream().map(codec::encode).toList()));
   }
 
   /** Returns the action in the spec's notation. */
   ActionCall call(Action action) {
     return label(action).call();
+  }
+
+  private static boolean isCacheable(Object value) {
+    return ContentHasher.hasExactEquals(
+        value instanceof MessageSet<?> set ? set.messages() : value);
   }
 
   private TlaValue encode(Object value) {
@@ -246,7 +268,9 @@ final class WorldEncoder<M> {
     Encoded known = messages.get(spread);
     if (known == null || !known.isOf(message, hash)) {
       known = new Encoded(message, hash, codec.encode(message));
-      messages.put(spread, known);
+      if (isCacheable(message)) {
+        messages.put(spread, known);
+      }
     }
     return known.tla();
   }

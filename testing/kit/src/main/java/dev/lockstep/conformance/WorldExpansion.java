@@ -65,6 +65,7 @@ record WorldExpansion<M>(
    *
    * @param index the index of the step among the steps of its source world
    * @param identity the identity of the target world
+   * @param hidden the hash of its hidden content
    * @param key the key of the spec state that the target world maps to
    * @param isKnown whether the class of the target world was known when the step was computed
    * @param state that spec state, if the target world is new
@@ -76,6 +77,7 @@ record WorldExpansion<M>(
       Transition<M> transition,
       Label label,
       Identity identity,
+      long hidden,
       long key,
       boolean isKnown,
       @Nullable SpecState state,

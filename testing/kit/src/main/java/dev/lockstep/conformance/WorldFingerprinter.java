@@ -3,10 +3,12 @@ package dev.lockstep.conformance;
 import dev.lockstep.conformance.WorldExpansion.CodeStep;
 import dev.lockstep.core.NodeId;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes 64-bit fingerprints that identify worlds. A fingerprint covers the whole world,
@@ -20,6 +22,10 @@ import java.util.concurrent.ConcurrentMap;
  * only to the spec's variables. Two worlds are therefore in one class only if the code cannot
  * distinguish them either, provided that it treats all names alike.
  *
+ * <p>These fingerprints ignore what {@code equals} may ignore: the order of a set, or a field that
+ * a hand-written {@code equals} omits. A second hash covers this <em>hidden content</em> (see
+ * {@link ContentHasher}). It is 0 for a world that has none, which is the common case.
+ *
  * <p>Most steps change only one node and the network, so the parts of a world are hashed separately
  * and recent hashes are cached.
  *
@@ -32,9 +38,13 @@ final class WorldFingerprinter<M> {
   private static final int MAX_CACHE_SIZE = 1 << 16;
 
   private final StructuralHasher structure;
+  private final ContentHasher contents;
   private final long[][] names;
   private final PartCache parts = new PartCache(/* isMessage= */ false);
   private final PartCache messages = new PartCache(/* isMessage= */ true);
+
+  /** Until this is set, all worlds were plain, so only the changes of a step need inspection. */
+  private volatile boolean hasHiddenContent;
 
   /**
    * The fingerprints that identify a world.
@@ -48,12 +58,33 @@ final class WorldFingerprinter<M> {
   @SuppressWarnings("ArrayRecordComponent") // there is one for each edge, and none is compared
   record Identity(long exact, long ofClass, long[] permuted, long statuses, long network) {}
 
+  /**
+   * The hashes of the hidden content of a world.
+   *
+   * @param exact the hash for the world itself
+   * @param ofClass the hash for its symmetry class
+   * @param breaksSymmetry whether a permutation changes nothing but the hidden content
+   */
+  record Hidden(long exact, long ofClass, boolean breaksSymmetry) {
+    static final Hidden NONE = new Hidden(0, 0, false);
+  }
+
+  /**
+   * The hashes of a part of a world.
+   *
+   * @param terms the structural hash under each permutation
+   * @param checksum the {@link #checksum} of the part when it was looked up
+   */
+  @SuppressWarnings("ArrayRecordComponent") // none is compared
+  private record Part(long[] terms, int checksum) {}
+
   /** Creates a fingerprinter for the worlds of a cluster with these nodes. */
   WorldFingerprinter(List<NodeId> nodes, List<Map<String, String>> permutations) {
     List<Map<String, String>> renamings = new ArrayList<>();
     renamings.add(Map.of());
     renamings.addAll(permutations);
     this.structure = new StructuralHasher(renamings);
+    this.contents = new ContentHasher(structure);
     this.names = nodes.stream().map(structure::hashes).toArray(long[][]::new);
   }
 
@@ -64,9 +95,14 @@ final class WorldFingerprinter<M> {
     return new Neighbourhood(world);
   }
 
-  /** Returns whether worlds with one fingerprint may differ in the order of a set or a map. */
-  boolean hasIgnoredOrder() {
-    return structure.hasIgnoredOrder();
+  /** Adds {@linkplain ContentHasher#withResentMessages variants} once hidden content was seen. */
+  List<Transition<M>> withResentMessages(List<Transition<M>> steps) {
+    return hasHiddenContent ? contents.withResentMessages(steps) : steps;
+  }
+
+  /** Makes this fingerprinter look for hidden content from the first step on. */
+  void expectHiddenContent() {
+    hasHiddenContent = true;
   }
 
   /** Fingerprints one world and its successors. This class is not thread-safe. */
@@ -84,13 +120,17 @@ final class WorldFingerprinter<M> {
     private final long inFlightSum;
     private final long[] usedTerms;
     private final Identity identity;
+    private int checksum;
+
+    /** The content hashes of parts under each permutation: 0 until needed, and none if plain. */
+    private @Nullable IdentityHashMap<Object, long[]> hiddenTerms;
 
     private Neighbourhood(World<M> center) {
       this.center = center;
       long[] sums = new long[structure.renamings()];
       for (int node = 0; node < names.length; node++) {
         statusTerms[node] = new long[sums.length];
-        addStatus(statusTerms[node], node, center.status(node));
+        addStatus(statusTerms[node], node, lookUp(parts, center.status(node)));
         add(sums, statusTerms[node]);
       }
       long ofStatuses = sums[0];
@@ -98,13 +138,31 @@ final class WorldFingerprinter<M> {
       this.inFlight = partsOf(network);
       this.inFlightTerms = new long[inFlight.length][];
       for (int i = 0; i < inFlight.length; i++) {
-        inFlightTerms[i] = cacheFor(network).terms(inFlight[i]);
+        inFlightTerms[i] = lookUp(cacheFor(network), inFlight[i]);
         add(sums, inFlightTerms[i]);
       }
       this.inFlightSum = sums[0] - ofStatuses;
       this.usedTerms = termsOfCounters(center.used());
       add(sums, usedTerms);
       this.identity = identityOf(sums, ofStatuses, hashOf(network, inFlightSum), usedTerms[0]);
+    }
+
+    private long[] lookUp(PartCache cache, Object part) {
+      Part known = cache.get(part);
+      checksum = 31 * checksum + known.checksum();
+      return known.terms();
+    }
+
+    /** Returns whether a part of the central world has been modified in place. */
+    boolean isModified() {
+      int now = 0;
+      for (int node = 0; node < names.length; node++) {
+        now = 31 * now + checksum(center.status(node));
+      }
+      for (Object part : inFlight) {
+        now = 31 * now + checksum(part);
+      }
+      return now != checksum;
     }
 
     /** Returns the identity of the central world. */
@@ -120,7 +178,7 @@ final class WorldFingerprinter<M> {
         NodeStatus status = world.status(node);
         if (status != center.status(node)) {
           subtract(sums, statusTerms[node]);
-          addStatus(sums, node, status);
+          addStatus(sums, node, parts.get(status).terms());
         }
       }
       long ofStatuses = identity.statuses() + sums[0] - identity.permuted()[0];
@@ -151,12 +209,72 @@ final class WorldFingerprinter<M> {
         if (next < inFlight.length && part == inFlight[next]) {
           next++;
         } else {
-          add(sums, cacheFor(changed).terms(part));
+          add(sums, cacheFor(changed).get(part).terms());
         }
       }
       while (next < inFlight.length) {
         subtract(sums, inFlightTerms[next++]);
       }
+    }
+
+    /**
+     * Returns the hidden content of the target of a step. The central world must have passed
+     * through this method or {@link #hidden(World, Identity)}.
+     */
+    Hidden hidden(Transition<M> step, Identity ofTarget) {
+      if (!hasHiddenContent) {
+        if (ContentHasher.isPlainStep(center, step)) {
+          return Hidden.NONE;
+        }
+        hasHiddenContent = true;
+      }
+      return hidden(step.target(), ofTarget);
+    }
+
+    /** Returns the hidden content of a world, under the permutations that give its smallest sum. */
+    Hidden hidden(World<M> world, Identity ofWorld) {
+      long exact = hiddenSum(world, 0);
+      if (exact == 0) {
+        return Hidden.NONE;
+      }
+      hasHiddenContent = true;
+      long smallest = Long.MAX_VALUE;
+      long largest = Long.MIN_VALUE;
+      for (int i = 0; i < structure.renamings(); i++) {
+        if (ofWorld.permuted()[i] == ofWorld.ofClass()) {
+          long sum = i == 0 ? exact : hiddenSum(world, i);
+          smallest = Math.min(smallest, sum);
+          largest = Math.max(largest, sum);
+        }
+      }
+      return new Hidden(exact, smallest, smallest != largest);
+    }
+
+    private long hiddenSum(World<M> world, int renaming) {
+      long sum = 0;
+      for (int node = 0; node < names.length; node++) {
+        sum += hiddenTerm(names[node][renaming], world.status(node).held(), renaming);
+      }
+      for (Object part : partsOf(world.network())) {
+        sum += hiddenTerm(0, part, renaming);
+      }
+      return sum;
+    }
+
+    private long hiddenTerm(long place, Object part, int renaming) {
+      if (hiddenTerms == null) {
+        hiddenTerms = new IdentityHashMap<>();
+      }
+      long[] terms =
+          hiddenTerms.computeIfAbsent(
+              part, any -> new long[ContentHasher.isPlain(any, null) ? 0 : structure.renamings()]);
+      if (terms.length == 0) {
+        return 0;
+      }
+      if (terms[renaming] == 0) {
+        terms[renaming] = contents.hash(part, renaming);
+      }
+      return HashMixer.of(place, terms[renaming]);
     }
 
     /**
@@ -190,19 +308,23 @@ final class WorldFingerprinter<M> {
 
   /** Counters bypass the cache, because their {@code equals} may ignore a component. */
   private long[] termsOfCounters(Object used) {
-    return used instanceof String ? parts.terms(used) : structure.hashes(used);
+    return used instanceof String ? parts.get(used).terms() : structure.hashes(used);
   }
 
-  private void addStatus(long[] sums, int node, NodeStatus status) {
-    long[] hashes = parts.terms(status);
+  private void addStatus(long[] sums, int node, long[] hashes) {
     for (int i = 0; i < sums.length; i++) {
       sums[i] += HashMixer.of(names[node][i], hashes[i]);
     }
   }
 
   /** Returns the parts of a network that have terms: the messages of a set, or else the whole. */
-  private static Object[] partsOf(Network<?> network) {
+  static Object[] partsOf(Network<?> network) {
     return network instanceof MessageSet<?> set ? set.array() : new Object[] {network};
+  }
+
+  /** Hashes a part of a world without the hash code that a network may have cached. */
+  private static int checksum(Object part) {
+    return part instanceof Network<?> network ? network.messages().hashCode() : part.hashCode();
   }
 
   private PartCache cacheFor(Network<?> network) {
@@ -239,28 +361,31 @@ final class WorldFingerprinter<M> {
 
   /** Caches the hashes of parts under each permutation. Messages are mixed as in a set. */
   private final class PartCache {
-    private final ConcurrentMap<Object, long[]> recent = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Object, Part> recent = new ConcurrentHashMap<>();
     private final boolean isMessage;
+    private volatile int maxSize = MAX_CACHE_SIZE;
 
     PartCache(boolean isMessage) {
       this.isMessage = isMessage;
     }
 
-    long[] terms(Object part) {
-      long[] known = recent.get(part);
+    Part get(Object part) {
+      Part known = recent.get(part);
       return known != null ? known : compute(part);
     }
 
-    private long[] compute(Object part) {
+    private Part compute(Object part) {
       long[] terms = structure.hashes(part);
       for (int i = 0; isMessage && i < terms.length; i++) {
         terms[i] = HashMixer.of(terms[i]);
       }
-      if (recent.size() >= MAX_CACHE_SIZE) {
-        recent.clear();
+      if (recent.size() >= maxSize) {
+        // A part stays if its equals may ignore a component. Otherwise, an equal part could get
+        // another hash later, and the search would never end.
+        recent.keySet().removeIf(old -> !hasHiddenContent || ContentHasher.hasExactEquals(old));
+        maxSize = Math.max(MAX_CACHE_SIZE, 2 * recent.size());
       }
-      recent.put(part, terms);
-      return terms;
+      return recent.computeIfAbsent(part, added -> new Part(terms, checksum(added)));
     }
   }
 }

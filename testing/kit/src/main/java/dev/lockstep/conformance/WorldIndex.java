@@ -17,6 +17,11 @@ final class WorldIndex {
 
   private final ChunkedLongList keys = new ChunkedLongList();
 
+  /** The hidden content of the first world of each class, up to the last one that has any. */
+  private final ChunkedLongList hidden = new ChunkedLongList();
+
+  private volatile int hiddenSize;
+
   /** The symmetry classes of spec states. Several worlds can map to the same state. */
   private final FingerprintTable states = new FingerprintTable();
 
@@ -38,11 +43,6 @@ final class WorldIndex {
     this.sampleRate = sampleRate;
   }
 
-  /** Returns whether this class of worlds is known. */
-  boolean containsClass(long ofClass) {
-    return classes.find(ofClass) >= 0;
-  }
-
   /** Returns the number of a class of worlds, or -1 if it is unknown. Any thread may call this. */
   int find(long ofClass) {
     return classes.find(ofClass);
@@ -53,12 +53,24 @@ final class WorldIndex {
     return keys.get(ofClass);
   }
 
+  /** Returns the hash of the hidden content of the first world of a class. */
+  long hidden(int ofClass) {
+    return ofClass < hiddenSize ? hidden.get(ofClass) : 0;
+  }
+
   /**
    * Adds a world that is the first of its class.
    *
    * @return whether it is also the first world that maps to its spec state
    */
-  boolean add(long ofClass, long key, long stateClass) {
+  boolean add(long ofClass, long content, long key, long stateClass) {
+    if (content != 0) {
+      while (hidden.size() < keys.size()) {
+        hidden.add(0);
+      }
+      hidden.add(content);
+      hiddenSize = hidden.size();
+    }
     // Add the key first, so that it exists by the time another thread finds the class.
     keys.add(key);
     classes.add(ofClass);
@@ -124,6 +136,7 @@ final class WorldIndex {
   long bytes() {
     return classes.bytes()
         + keys.bytes()
+        + hidden.bytes()
         + states.bytes()
         + members.bytes()
         + predecessors.bytes()

@@ -9,6 +9,11 @@ import dev.lockstep.core.Step;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.LoggedCall;
+import dev.lockstep.trace.Scenario;
+import dev.lockstep.trace.Steps;
+import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.value.TlaValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -105,6 +111,22 @@ class ExactComparisonTest {
   }
 
   @Test
+  void a_variable_is_not_converted_like_an_equal_value_with_other_content() throws Exception {
+    String spec =
+        """
+        Init == x = [done |-> FALSE, last |-> 0] /\\ msgs = {}
+        Put(v) == ~x.done /\\ x' = [done |-> TRUE, last |-> 1] /\\ msgs' = {v}
+        Next == \\E v \\in {1, 2} : Put(v)
+        """;
+    var code =
+        new Code<Weak>(
+            new Weak(false, 0),
+            (state, v) -> putIf(!state.done(), v, new Weak(true, v)),
+            state -> state);
+    assertThat(kind(compare(spec, code))).isEqualTo(Divergence.Kind.OTHER_STATE);
+  }
+
+  @Test
   void a_variable_that_reads_outside_the_world_is_evaluated_again() throws Exception {
     String spec =
         """
@@ -151,6 +173,37 @@ class ExactComparisonTest {
     ComparisonReport report = compare(ONCE, code);
     assertThat(kind(report)).isEqualTo(Divergence.Kind.CODE_FAILED);
     assertThat(report.divergence().orElseThrow().message()).contains("in place");
+  }
+
+  @Test
+  void a_replay_chooses_the_step_after_which_its_event_can_continue() throws Exception {
+    String definitions =
+        """
+        Init == x = 0 /\\ msgs = {}
+        Pick == x = 0 /\\ x' \\in {1, 2} /\\ UNCHANGED msgs
+        Go == x = 2 /\\ x' = 3 /\\ UNCHANGED msgs
+        Next == Pick \\/ Go
+        """;
+    var code =
+        new Code<Integer>(
+            0,
+            (state, v) ->
+                state == 1
+                    ? Optional.empty()
+                    : Optional.of(
+                        new Step<>(
+                            Action.of(state == 0 ? "Pick" : "Go"), 2 * state + v, List.of())),
+            state -> state);
+    List<LoggedCall> calls =
+        List.of(LoggedCall.of("Pick", List.of()), LoggedCall.of("Go", List.of()));
+    TraceEvent event = TraceEvent.ANY.with(new Steps(calls, Steps.Stuttering.NEVER));
+    Scenario scenario = new Scenario("", TraceHeader.of("M", new TreeMap<>()), List.of(event));
+    try (Spec spec = load(definitions)) {
+      Replay<Integer> replay = new Replay<>(spec, code, code.cluster(), scenario);
+      assertThat(replay.next().orElseThrow().same()).isTrue();
+      assertThat(replay.next().orElseThrow().action()).isEqualTo("Go");
+      assertThat(replay.verdict()).isEqualTo(Verdict.VIOLATED);
+    }
   }
 
   private static <S> Optional<Step<S, Integer>> putIf(boolean enabled, int v, S state) {

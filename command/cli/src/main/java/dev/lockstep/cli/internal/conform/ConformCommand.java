@@ -220,7 +220,9 @@ public final class ConformCommand implements Callable<Integer> {
     Assessment assessment =
         strictness.assess(
             worst(reports, remaining),
-            PhaseTracker.unfinished(isInterrupted),
+            !isInterrupted && reports.stream().anyMatch(ConformCommand::hasTooMuchHiddenContent)
+                ? ResultCode.HIDDEN_CONTENT.with("equal states of the code keep differing")
+                : PhaseTracker.unfinished(isInterrupted),
             reports.isEmpty()
                 ? List.of(ResultCode.NOTHING_COMPARED.with("no model was compared with the code"))
                 : List.of());
@@ -245,6 +247,10 @@ public final class ConformCommand implements Callable<Integer> {
       WarningPrinter.print(output, "", assessment.taggedWarnings());
     }
     return verdict.exitCode();
+  }
+
+  private static boolean hasTooMuchHiddenContent(ConformanceReport report) {
+    return report.comparison().exhausted().orElse("").contains(ResultCode.HIDDEN_CONTENT.tag());
   }
 
   private int replay(Catalog catalog, Protocol chosen, Binding<?> binding, Path file)
@@ -406,7 +412,7 @@ public final class ConformCommand implements Callable<Integer> {
                 report.protocol(),
                 report.model().name(),
                 mutant.map(id -> " --mutant " + id).orElse(""));
-    if (report.comparison().exhausted().isPresent()) {
+    if (report.comparison().exhausted().isPresent() && !hasTooMuchHiddenContent(report)) {
       return Optional.of(
           files
               .savedCheckpoint()

@@ -33,6 +33,11 @@ public enum ResultCode {
    */
   NOTHING_OBSERVED(Kind.REASON),
   /**
+   * Too many states of the code differ only in what {@code equals} ignores. Bound that content, or
+   * implement {@code Composed} without it.
+   */
+  HIDDEN_CONTENT(Kind.REASON),
+  /**
    * The scenario has no command, or no model was compared with the code. Add commands, or name a
    * model.
    */
