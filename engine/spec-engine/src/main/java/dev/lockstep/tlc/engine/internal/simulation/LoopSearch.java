@@ -110,8 +110,9 @@ final class LoopSearch {
 
   private static void warn(LoadedSpec spec, String reason) {
     for (String name : new ViolatedProperties(spec.tool()).temporalNames()) {
-      String text = "a simulation does not check the temporal property %s, because %s";
-      spec.diagnostics().warn(ResultCode.UNCHECKED_PROPERTY.with(text.formatted(name, reason)));
+      String text =
+          "a simulation does not check the temporal property " + name + ", because " + reason;
+      spec.diagnostics().warn(ResultCode.UNCHECKED_PROPERTY.with(text));
     }
   }
 
