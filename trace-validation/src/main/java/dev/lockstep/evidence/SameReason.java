@@ -1,5 +1,6 @@
 package dev.lockstep.evidence;
 
+import dev.lockstep.evidence.internal.SameFactsRule;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.Spec;

@@ -1,13 +1,10 @@
 package dev.lockstep.evidence;
 
-import dev.lockstep.search.Node;
+import dev.lockstep.evidence.internal.SliceEngine;
 import dev.lockstep.search.SearchOptions;
-import dev.lockstep.search.WayListener;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.validation.Validation;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,23 +16,16 @@ import java.util.Optional;
  */
 public final class Slicer {
 
-  private final SearchOptions options;
-
-  /**
-   * The steps that the search has reported. The first element is a placeholder that holds the
-   * starting state.
-   */
-  private List<Node.Taken> path = new ArrayList<>();
+  private final SliceEngine engine;
 
   /** Creates a slicer for runs that are validated with {@code options}. */
   public Slicer(SearchOptions options) {
-    this.options = options;
+    engine = new SliceEngine(options);
   }
 
   /** Returns the options with which the run must be validated. */
   public SearchOptions options() {
-    WayListener listener = (from, steps) -> path = RejectedBehaviour.joined(path, from, steps);
-    return options.withWays(listener);
+    return engine.options();
   }
 
   /**
@@ -46,18 +36,6 @@ public final class Slicer {
    * @throws SpecException if TLC cannot evaluate the spec
    */
   public Optional<Slice> slice(Spec spec, Validation validation) throws SpecException {
-    List<Node.Taken> steps = path;
-    path = new ArrayList<>();
-    if (validation.stopped().isEmpty()) {
-      return Optional.empty();
-    }
-    Validation.Stop stop = validation.stopped().get();
-    Validation.Stop bare = validation.withoutPaths().stopped().orElseThrow();
-    if (stop.path().isEmpty()) {
-      return Optional.of(new Slice(bare, List.of(), List.of(), 0, true));
-    }
-    RejectedBehaviour behaviour = RejectedBehaviour.of(spec, options, validation, steps);
-    return Optional.of(
-        new BackwardSlicePass(spec, behaviour.steps()).slice(bare, behaviour.obstacles()));
+    return engine.slice(spec, validation.stopped(), validation.nodes());
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.evidence.internal.CauseEngine;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.testing.Logs;
 import dev.lockstep.testing.TestSpec;
@@ -11,6 +12,7 @@ import dev.lockstep.trace.LoggedValue;
 import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Steps;
 import dev.lockstep.trace.TraceEvent;
+import dev.lockstep.validation.Validation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,10 +52,17 @@ final class CauseFinderTest {
   private static final Spec SPEC = TestSpec.load(TestSpec.source(SHOP, "INIT Init NEXT Next"));
 
   private static Optional<Causes> find(List<String> lines) throws Exception {
-    return find(lines, new CauseFinder(SearchOptions.DEFAULT));
+    CauseFinder finder = new CauseFinder(SearchOptions.DEFAULT);
+    return finder.find(SPEC, validate(lines, finder.options()));
   }
 
-  private static Optional<Causes> find(List<String> lines, CauseFinder finder) throws Exception {
+  private static Optional<Causes> find(List<String> lines, long maxSteps) throws Exception {
+    CauseEngine engine = new CauseEngine(SearchOptions.DEFAULT, maxSteps);
+    Validation run = validate(lines, engine.options());
+    return engine.find(SPEC, run.stopped(), run.nodes(), run.elapsed());
+  }
+
+  private static Validation validate(List<String> lines, SearchOptions options) throws Exception {
     List<TraceEvent> events = new ArrayList<>();
     for (String line : lines) {
       List<String> words = List.of(line.split(" "));
@@ -65,7 +74,7 @@ final class CauseFinderTest {
               .from(new Origin("log", events.size() + 1))
               .with(new Steps(List.of(call), Steps.Stuttering.NEVER)));
     }
-    return finder.find(SPEC, Logs.validate(SPEC, finder.options(), events));
+    return Logs.validate(SPEC, options, events);
   }
 
   private static LoggedValue value(String word) {
@@ -88,7 +97,7 @@ final class CauseFinderTest {
     lines.addAll(Collections.nCopies(12_000, "Nap a"));
     lines.addAll(List.of("Order 2", "Close"));
 
-    Causes causes = find(lines, new CauseFinder(SearchOptions.DEFAULT, 100)).orElseThrow();
+    Causes causes = find(lines, 100).orElseThrow();
 
     assertThat(causes.steps()).hasSize(1);
     assertThat(causes.complete()).isFalse();
@@ -100,8 +109,7 @@ final class CauseFinderTest {
     lines.addAll(Collections.nCopies(12_000, "Nap a"));
     lines.add("Close");
 
-    assertThat(find(lines, new CauseFinder(SearchOptions.DEFAULT, 100)))
-        .contains(new Causes(List.of(), false));
+    assertThat(find(lines, 100)).contains(new Causes(List.of(), false));
   }
 
   @Test

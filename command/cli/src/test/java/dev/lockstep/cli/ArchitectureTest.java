@@ -25,6 +25,9 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.result.Strictness;
+import dev.lockstep.evidence.CauseFinder;
+import dev.lockstep.evidence.SameReason;
+import dev.lockstep.evidence.Slicer;
 import dev.lockstep.history.HistoryReader;
 import dev.lockstep.history.Place;
 import dev.lockstep.history.internal.HiddenNotes;
@@ -438,17 +441,14 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /**
-   * The exempt classes pass a run to a released analysis: the slice, the causes or the report. None
-   * of these decides by a code, and a released class cannot take an internal type.
-   */
+  /** {@code LogResult} passes a run to the released report, which does not decide by a code. */
   @Test
   void internal_code_does_not_convert_a_run_to_its_released_form() {
     noClasses()
         .that()
         .resideInAPackage("..internal..")
         .and()
-        .haveNameNotMatching(".*\\.(SliceOption|CauseSearch|LogResult)")
+        .doNotHaveSimpleName("LogResult")
         .should()
         .callMethod(ReleasedResults.class, "validation", ValidatedRun.class)
         .check(CLASSES);
@@ -603,7 +603,7 @@ class ArchitectureTest {
   /**
    * {@link Validator} and the adapters of the drive are exempt. Each is a released adapter for an
    * internal engine, which uses the released types of the same package, and none of them can move.
-   * The same applies to the adapters of histories.
+   * The same applies to the adapters of histories and of the evidence.
    */
   @Test
   void packages_have_no_cycles() {
@@ -617,6 +617,9 @@ class ArchitectureTest {
         .ignoreDependency(DRIVE_ADAPTERS, resideInAPackage("dev.lockstep.driver.internal.."))
         .ignoreDependency(
             equivalentTo(Validator.class), resideInAPackage("dev.lockstep.validation.internal.."))
+        .ignoreDependency(
+            JavaClass.Predicates.belongToAnyOf(Slicer.class, CauseFinder.class, SameReason.class),
+            resideInAPackage("dev.lockstep.evidence.internal.."))
         .check(CLASSES);
   }
 

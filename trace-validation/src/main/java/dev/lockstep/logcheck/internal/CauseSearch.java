@@ -1,14 +1,13 @@
 package dev.lockstep.logcheck.internal;
 
-import dev.lockstep.evidence.CauseFinder;
 import dev.lockstep.evidence.Causes;
+import dev.lockstep.evidence.internal.CauseEngine;
 import dev.lockstep.report.Report;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.RunSpecs;
 import dev.lockstep.validation.Validation;
-import dev.lockstep.validation.internal.run.ReleasedResults;
 import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +65,7 @@ final class CauseSearch {
       monitor.causesTakeLong(log);
     }
     List<ValidatedRun> remaining = new ArrayList<>(violated);
-    CauseFinder finder = new CauseFinder(endingAt(shouldStop, request.search()));
+    CauseEngine finder = new CauseEngine(endingAt(shouldStop, request.search()));
     try {
       LogValidation.repeat(
           request,
@@ -98,9 +97,13 @@ final class CauseSearch {
   }
 
   private static Optional<Causes> find(
-      CauseFinder finder, RunSpecs specs, String log, ValidatedRun run) throws SpecException {
+      CauseEngine finder, RunSpecs specs, String log, ValidatedRun run) throws SpecException {
     try {
-      return finder.find(specs.spec(run.header(), log), ReleasedResults.validation(run));
+      return finder.find(
+          specs.spec(run.header(), log),
+          run.stopped(),
+          run.search().nodes(),
+          run.search().elapsed());
     } catch (TraceException e) {
       throw new IllegalStateException("the spec of a run that was validated is gone", e);
     }

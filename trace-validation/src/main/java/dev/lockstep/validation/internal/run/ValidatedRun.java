@@ -145,7 +145,8 @@ public record ValidatedRun(
     return with(assessment, stop.map(ValidatedRun::withoutPath), search.withoutPaths());
   }
 
-  private static Stop withoutPath(Stop stop) {
+  /** Returns a copy of a stop without the path to its state. */
+  public static Stop withoutPath(Stop stop) {
     return new Stop(
         stop.event(),
         stop.number(),

@@ -2,7 +2,7 @@ package dev.lockstep.cli.internal.validate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
-import dev.lockstep.evidence.Slicer;
+import dev.lockstep.evidence.internal.SliceEngine;
 import dev.lockstep.logcheck.internal.LogResult;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.ValidationRequest;
@@ -11,7 +11,6 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.Activity;
 import dev.lockstep.tlc.internal.sessions.Requirements;
 import dev.lockstep.trace.TraceException;
-import dev.lockstep.validation.internal.run.ReleasedResults;
 import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,7 +76,7 @@ final class SliceOption {
   private static Optional<SliceText> slice(
       String log, int number, ValidationRequest request, CommandOutput output)
       throws SpecException, IOException {
-    Slicer slicer = new Slicer(request.search());
+    SliceEngine slicer = new SliceEngine(request.search());
     List<SliceText> slices = new ArrayList<>();
     LogValidation.repeat(
         request,
@@ -88,7 +87,7 @@ final class SliceOption {
             Spec spec = request.specs().spec(run.header(), log);
             Requirements requirements = Requirements.of(spec);
             slicer
-                .slice(spec, ReleasedResults.validation(run))
+                .slice(spec, run.stopped(), run.search().nodes())
                 .map(
                     slice ->
                         new SliceText(slice, requirements, output, request.specs().stepNames()))

@@ -1,4 +1,4 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
 import dev.lockstep.tlc.Read;
 import dev.lockstep.value.TlaValue;

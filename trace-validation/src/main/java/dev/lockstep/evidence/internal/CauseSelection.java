@@ -1,8 +1,10 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
 import dev.lockstep.diagram.Roles;
+import dev.lockstep.evidence.Causes;
 import dev.lockstep.evidence.Causes.Role;
-import dev.lockstep.evidence.LastWriters.Write;
+import dev.lockstep.evidence.Fact;
+import dev.lockstep.evidence.internal.LastWriters.Write;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.Read;

@@ -1,4 +1,4 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
 import dev.lockstep.search.Node;
 import dev.lockstep.search.Search;
@@ -35,19 +35,23 @@ record RejectedBehaviour(List<Node.Taken> steps, List<ObstacleFinder.Obstacle> o
   /**
    * Returns the behaviour of a violated run whose paths were kept.
    *
+   * @param nodes other states that the spec can be in before the stop
    * @param earlier the steps that the search has passed to its listener. This list is changed
    */
   static RejectedBehaviour of(
-      Spec spec, SearchOptions options, Validation validation, List<Node.Taken> earlier)
+      Spec spec,
+      SearchOptions options,
+      Validation.Stop stop,
+      List<Node> nodes,
+      List<Node.Taken> earlier)
       throws SpecException {
-    Validation.Stop stop = validation.stopped().orElseThrow();
     ObstacleFinder obstacles = new ObstacleFinder(spec);
     Node last = stop.path().orElseThrow();
     ObstacleFinder.Found found =
         obstacles.of(stop.event(), stop.reason(), stop.nearest().orElseThrow());
     if (!found.matchesReason()) {
       // The reason refers to a state after hidden steps, or to another state that the log allows.
-      List<Node> known = Stream.concat(Stream.of(last), validation.nodes().stream()).toList();
+      List<Node> known = Stream.concat(Stream.of(last), nodes.stream()).toList();
       for (Node node :
           new Search(spec, obstacles.observations(), options.withPaths())
               .beforeEvent(known, stop.event(), stop.number(), MAX_STATES)) {

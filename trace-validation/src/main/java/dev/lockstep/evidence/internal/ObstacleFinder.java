@@ -1,5 +1,6 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
+import dev.lockstep.evidence.Fact;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.observation.EventFilter;
 import dev.lockstep.observation.Observations;
@@ -49,8 +50,8 @@ final class ObstacleFinder {
 
     Fact factIn(SpecState state) {
       return missing.isPresent()
-          ? Fact.lacking(read, missing.get().toString())
-          : Fact.of(read, state);
+          ? ValueCells.lacking(read, missing.get().toString())
+          : ValueCells.fact(read, state);
     }
   }
 

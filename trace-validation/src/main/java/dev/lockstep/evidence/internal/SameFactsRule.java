@@ -1,5 +1,7 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
+import dev.lockstep.evidence.Fact;
+import dev.lockstep.evidence.SameReason;
 import dev.lockstep.observation.Difference;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -13,11 +15,11 @@ import java.util.stream.Collectors;
  * facts about the state, and this rule compares the facts of one rejection with those of the other.
  * {@link SameReason#story} returns this rule.
  */
-final class SameFactsRule implements SameReason {
+public final class SameFactsRule implements SameReason {
 
   private final ObstacleFinder obstacles;
 
-  SameFactsRule(Spec spec) throws SpecException {
+  public SameFactsRule(Spec spec) throws SpecException {
     this.obstacles = new ObstacleFinder(spec);
   }
 

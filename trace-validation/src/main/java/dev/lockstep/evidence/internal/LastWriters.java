@@ -1,6 +1,7 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
-import dev.lockstep.evidence.ObstacleFinder.Obstacle;
+import dev.lockstep.evidence.Fact;
+import dev.lockstep.evidence.internal.ObstacleFinder.Obstacle;
 import dev.lockstep.observation.Patterns;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.Read;
@@ -134,7 +135,8 @@ final class LastWriters {
           }
         } else if (concernsArgument(path) && overwritten.add(path)) {
           isDone |= obstacle.missing().isPresent();
-          writes.add(new Write(position, writers, Fact.of(Read.of(read.variable(), path), after)));
+          writes.add(
+              new Write(position, writers, ValueCells.fact(Read.of(read.variable(), path), after)));
         }
       }
       if (writes.size() > known) {
@@ -144,7 +146,7 @@ final class LastWriters {
     }
 
     private Fact fact(SpecState after) {
-      return Fact.of(Read.of(read.variable(), read.path()), after);
+      return ValueCells.fact(Read.of(read.variable(), read.path()), after);
     }
 
     /** Returns false if the part lacks a logged argument, and another element has changed. */

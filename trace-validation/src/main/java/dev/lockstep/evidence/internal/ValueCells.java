@@ -1,5 +1,7 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
+import dev.lockstep.evidence.Fact;
+import dev.lockstep.evidence.Fact.Relation;
 import dev.lockstep.tlc.Read;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.internal.values.ValueParts;
@@ -10,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 // states share most values, and comparing by identity is fast
 @SuppressWarnings("ReferenceEquality")
 final class ValueCells {
+
+  private static final Pattern FIELD = Pattern.compile("[A-Za-z][A-Za-z0-9_]*");
 
   private ValueCells() {}
 
@@ -168,5 +173,47 @@ final class ValueCells {
     List<TlaValue> longer = new ArrayList<>(path);
     longer.add(key);
     return longer;
+  }
+
+  /** Returns the fact about the part of {@code state} that {@code read} selects. */
+  static Fact fact(Read read, SpecState state) {
+    String place = read.variable();
+    TlaValue value = state.get(read.variable());
+    for (TlaValue key : read.path()) {
+      if (value instanceof TlaValue.SetOf set) {
+        Relation relation = set.elements().contains(key) ? Relation.CONTAINS : Relation.LACKS;
+        return new Fact(place, relation, key.toString());
+      }
+      TlaValue entry = entry(value, key);
+      if (entry == null) {
+        return new Fact(place, Relation.LACKS, key.toString());
+      }
+      place += step(key);
+      value = entry;
+    }
+    if (read.without().isEmpty()) {
+      return new Fact(place, Relation.IS, value.toString());
+    }
+    if (value instanceof TlaValue.SetOf set) {
+      List<TlaValue> counted =
+          set.elements().stream().filter(element -> !read.without().contains(element)).toList();
+      return new Fact(place, Relation.INCLUDES, TlaValue.set(counted).toString());
+    }
+    Map<TlaValue, TlaValue> counted = ValueParts.entries(value);
+    counted.keySet().removeAll(read.without());
+    return new Fact(place, Relation.INCLUDES, TlaValue.function(counted).toString());
+  }
+
+  /** Returns the fact that the part that {@code read} selects lacks {@code value}. */
+  static Fact lacking(Read read, String value) {
+    StringBuilder place = new StringBuilder(read.variable());
+    read.path().forEach(key -> place.append(step(key)));
+    return new Fact(place.toString(), Relation.LACKS, value);
+  }
+
+  private static String step(TlaValue key) {
+    return key instanceof TlaValue.Str name && FIELD.matcher(name.value()).matches()
+        ? "." + name.value()
+        : "[" + key + "]";
   }
 }

@@ -1,6 +1,8 @@
-package dev.lockstep.evidence;
+package dev.lockstep.evidence.internal;
 
-import dev.lockstep.evidence.ObstacleFinder.Obstacle;
+import dev.lockstep.evidence.Fact;
+import dev.lockstep.evidence.Slice;
+import dev.lockstep.evidence.internal.ObstacleFinder.Obstacle;
 import dev.lockstep.observation.Patterns;
 import dev.lockstep.search.Node;
 import dev.lockstep.tlc.Read;
@@ -69,7 +71,7 @@ final class BackwardSlicePass {
       Optional<Read> read = reads.get(i);
       found.add(
           new Slice.Cause(
-              read.isPresent() ? Fact.of(read.get(), end) : obstacles.get(i).factIn(end),
+              read.isPresent() ? ValueCells.fact(read.get(), end) : obstacles.get(i).factIn(end),
               index(indexes, read.map(lastChange::get).orElse(0))));
     }
     List<Slice.Step> steps = new ArrayList<>();
@@ -107,7 +109,7 @@ final class BackwardSlicePass {
           for (List<TlaValue> path : ValueCells.changed(variable, before, step.state())) {
             OptionalInt reader = parts.take(path);
             if (reader.isPresent()) {
-              Fact fact = Fact.of(Read.of(variable, path), step.state());
+              Fact fact = ValueCells.fact(Read.of(variable, path), step.state());
               needed.add(new ReadChange(fact, reader.getAsInt()));
               causes.removeIf(cause -> isLastChange(cause, variable, path, position));
             }
