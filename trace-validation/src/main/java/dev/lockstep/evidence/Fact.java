@@ -1,6 +1,5 @@
 package dev.lockstep.evidence;
 
-
 /**
  * A statement about one part of a state, such as the value of a variable or an element of a set.
  * {@code toString} returns a human-readable form. Instances are immutable and thread-safe.

@@ -303,6 +303,16 @@ final class OneVerdictTest {
   }
 
   @Test
+  void a_proof_that_leaves_out_a_theorem_explains_the_option_that_it_names() throws Exception {
+    String module = COUNTER.replace("====", "THEOREM Other == Spec => [](n < 9)\n====");
+    Design counter = design(write("Counter", module, "SPECIFICATION Spec"));
+
+    assertThat(counter.prove("TypeOK", "Small").toString())
+        .contains("--invariant does not ask for it")
+        .containsOnlyOnce("In Java, use Design.prove for --invariant.");
+  }
+
+  @Test
   void a_failed_proof_has_a_report_and_a_late_one_is_inconclusive() throws Exception {
     Design counter = design(write("Counter", COUNTER, "SPECIFICATION Spec"));
     var failed = counter.prove("TypeOK", "Small");

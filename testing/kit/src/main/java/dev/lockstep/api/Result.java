@@ -44,10 +44,7 @@ public final class Result {
           ResultCode.UNCERTAIN_ORDER, "Design.validateMerged for --order",
           ResultCode.OPEN_OBLIGATION,
               "Design.inferProof for --infer, and Design.withEffort for --effort",
-          ResultCode.NO_INFERRED_PROOF, "Design.inferProof for --invariant",
-          ResultCode.UNPROVED_THEOREM, "Design.prove for --invariant",
-          ResultCode.UNPROVED_PROPERTY,
-              "Design.prove for --invariant, and Design.withConfig for --config",
+          ResultCode.UNPROVED_PROPERTY, "Design.withConfig for --config",
           ResultCode.REPLACED_DEFINITION, "Design.withConfig for --config");
 
   private final Assessment assessment;

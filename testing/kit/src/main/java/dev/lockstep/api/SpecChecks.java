@@ -92,10 +92,13 @@ final class SpecChecks {
     ShownRun shown =
         new ShownRun(design.title(), Verdicts.of(found.assessment().outcome()))
             .listing(found.text());
-    return Result.of(
-        design.title(),
-        "prove",
-        found,
-        file -> RunsPage.write(file, "prove", design.title(), Map.of(), List.of(shown)));
+    Result result =
+        Result.of(
+            design.title(),
+            "prove",
+            found,
+            file -> RunsPage.write(file, "prove", design.title(), Map.of(), List.of(shown)));
+    String method = inferenceFolder.isPresent() ? "Design.inferProof" : "Design.prove";
+    return found.namesInvariantOption() ? result.suggesting(method + " for --invariant") : result;
   }
 }

@@ -31,10 +31,16 @@ public interface ProofService {
       List<String> solver,
       Optional<Path> inferenceFolder) {}
 
+  /** The result of a proof. */
+  interface Proof extends Result {
+    /** Returns whether the text names {@code --invariant}, which the Java API must explain. */
+    boolean namesInvariantOption();
+  }
+
   /** Proves the given invariants of a spec, or its theorems if the list is empty. */
-  Result prove(SpecSource spec, List<String> invariants, Settings settings)
+  Proof prove(SpecSource spec, List<String> invariants, Settings settings)
       throws SpecException, IOException;
 
   /** Checks the proofs of a protocol of the catalog. */
-  Result prove(SpecFiles files, Settings settings) throws SpecException, IOException;
+  Proof prove(SpecFiles files, Settings settings) throws SpecException, IOException;
 }

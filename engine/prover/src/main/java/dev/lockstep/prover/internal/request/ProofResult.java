@@ -3,12 +3,13 @@ package dev.lockstep.prover.internal.request;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.check.internal.ProofService;
 import dev.lockstep.common.internal.result.Assessment;
-import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.infer.InferenceResult;
+import dev.lockstep.prover.internal.run.OmittedTheorem;
 import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.prover.internal.run.ProofReason;
 import dev.lockstep.tlc.Verdict;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The result of a {@link ProofRequest}. Instances are immutable and thread-safe. */
-public final class ProofResult implements Result {
+public final class ProofResult implements ProofService.Proof {
 
   private final ProofRequest request;
   private final Optional<ProofFindings> findings;
@@ -117,6 +118,19 @@ public final class ProofResult implements Result {
   /** Returns a result whose text and JSON name the file of the {@link #inferredModule}. */
   public ProofResult savedAs(Path module) {
     return new ProofResult(request, findings, inference, hasSearched, elapsed, Optional.of(module));
+  }
+
+  @Override
+  public boolean namesInvariantOption() {
+    boolean isNarrowed =
+        !request.source.invariants().isEmpty()
+            && findings.stream()
+                .flatMap(found -> found.leftOut().stream())
+                .anyMatch(one -> one.cause() == OmittedTheorem.Cause.UNREQUESTED);
+    return isNarrowed
+        || shown().hasReason(ResultCode.UNPROVED_THEOREM)
+        || shown().hasReason(ResultCode.UNPROVED_PROPERTY)
+        || requestedInference().flatMap(InferenceResult::open).isPresent();
   }
 
   @Override

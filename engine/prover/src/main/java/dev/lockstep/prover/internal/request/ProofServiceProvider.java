@@ -26,25 +26,25 @@ import java.util.concurrent.TimeUnit;
 /** Offers the prover to the Java API. This class is thread-safe. */
 public final class ProofServiceProvider implements ProofService {
   @Override
-  public Result prove(SpecSource spec, List<String> invariants, Settings settings)
+  public Proof prove(SpecSource spec, List<String> invariants, Settings settings)
       throws SpecException, IOException {
     return run(spec.module(), ProofSource.of(spec).withInvariants(invariants), settings);
   }
 
   @Override
-  public Result prove(SpecFiles files, Settings settings) throws SpecException, IOException {
+  public Proof prove(SpecFiles files, Settings settings) throws SpecException, IOException {
     String name = files.protocol().name();
     if (!Catalog.load().hasProof(files.protocol())) {
       throw new SpecException("", 0, 0, "the catalog has no proof of " + name, null);
     }
-    Result own = run(name, ProofSource.of(files), settings);
+    Proof own = run(name, ProofSource.of(files), settings);
     Optional<ProofSource> onWire = ProofSource.onWire(files);
     return onWire.isEmpty()
         ? own
         : new Proofs(List.of(own, run(onWire.get().spec().module(), onWire.get(), settings)));
   }
 
-  private static Result run(String name, ProofSource source, Settings settings)
+  private static Proof run(String name, ProofSource source, Settings settings)
       throws SpecException, IOException {
     ProofRequest.Builder request =
         ProofRequest.builder(source).name(name).strict(settings.strict());
@@ -97,7 +97,12 @@ public final class ProofServiceProvider implements ProofService {
   }
 
   /** The proofs of one protocol, all of which must hold. */
-  private record Proofs(List<Result> parts) implements Result {
+  private record Proofs(List<Proof> parts) implements Proof {
+    @Override
+    public boolean namesInvariantOption() {
+      return parts.stream().anyMatch(Proof::namesInvariantOption);
+    }
+
     @Override
     public Assessment assessment() {
       return Assessment.worstOf(parts.stream().map(Result::assessment).toList());
