@@ -38,6 +38,9 @@ class WalkTest {
         WalkReport report = WalkReport.of(files, walk, SEED, Bindings.of(name));
 
         assertThat(report.result().violation()).as(title).isEmpty();
+        assertThat(report.result().warnings())
+            .as(title)
+            .noneMatch(warning -> warning.contains("does not check the temporal property"));
         assertThat(report.difference()).as(title).isEmpty();
         assertThat(report.behaviours()).as(title).isEqualTo(walk.behaviours());
         assertThat(report.comparedSteps() > 0).as(title).isEqualTo(walk.model().conform());
