@@ -17,6 +17,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,67 @@ class TableDropsTest {
     assertBookingIsIntact();
     // No transaction is left open.
     assertThat(sql.executeUpdate("BEGIN; COMMIT")).isZero();
+  }
+
+  @Test
+  void a_drop_beside_an_open_query_changes_nothing() throws SQLException {
+    try (Statement reader = connection.createStatement()) {
+      assertThat(reader.executeQuery("SELECT * FROM account").next()).isTrue();
+
+      assertThatThrownBy(() -> sql.execute("DROP TABLE account")).hasMessageContaining("locked");
+    }
+    assertBookingIsIntact();
+  }
+
+  @Test
+  void both_parents_of_a_table_are_dropped_and_its_orphans_are_found() throws SQLException {
+    sql.executeUpdate(
+        """
+        CREATE TABLE dbstat (id INTEGER PRIMARY KEY); INSERT INTO dbstat VALUES (1);
+        CREATE TABLE link (a REFERENCES dbstat ON DELETE CASCADE, b REFERENCES account ON DELETE CASCADE);
+        INSERT INTO link VALUES (1, 1); DROP TABLE dbstat
+        """);
+    assertThat(text(connection, "PRAGMA foreign_key_check")).isEqualTo("link");
+    try (PreparedStatement drop = connection.prepareStatement("DROP TABLE account")) {
+      drop.execute();
+    }
+
+    assertThat(text(connection, "SELECT COUNT(*) FROM link")).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16le", "UTF-16be"})
+  void definitions_keep_their_bytes(String encoding) throws SQLException {
+    try (Connection other = Durable.sqlite(folder.resolve("other.db")).getConnection();
+        Statement script = other.createStatement()) {
+      script.executeUpdate(
+          """
+          PRAGMA encoding = '%s'; CREATE TABLE p (id INTEGER PRIMARY KEY);
+          CREATE TABLE c (é REFERENCES p DEFAULT '?'); PRAGMA writable_schema = ON;
+          UPDATE sqlite_master SET sql = replace(sql, '?', CAST(x'E9E9' AS TEXT));
+          PRAGMA writable_schema = RESET
+          """
+              .formatted(encoding));
+      String bytes = "SELECT hex(sql) FROM sqlite_master WHERE name = 'c'";
+      String before = text(other, bytes);
+      script.execute("DROP TABLE p");
+
+      assertThat(text(other, bytes)).contains("E9E9").isEqualTo(before);
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_query_timeout_ends_the_wait_for_another_writer() throws SQLException {
+    try (Connection writer = source.getConnection();
+        Statement write = writer.createStatement()) {
+      write.execute("BEGIN IMMEDIATE");
+      sql.setQueryTimeout(1);
+
+      assertThatExceptionOfType(SQLException.class)
+          .isThrownBy(() -> sql.execute("DROP TABLE account"));
+    }
+    assertBookingIsIntact();
   }
 
   @Test

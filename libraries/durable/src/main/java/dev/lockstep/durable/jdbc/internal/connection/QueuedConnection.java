@@ -110,7 +110,8 @@ class QueuedConnection extends JDBC4Connection {
 
       @Override
       protected <T> T withConnectionTimeout(SQLCallable<T> work) throws SQLException {
-        return TableDrops.run(QueuedConnection.this, sql, () -> run(this, sql, work::call));
+        return TableDrops.run(
+            QueuedConnection.this, sql, getQueryTimeout(), () -> run(this, sql, work::call));
       }
 
       @Override
@@ -139,7 +140,11 @@ class QueuedConnection extends JDBC4Connection {
         for (int i = 0; i < changes.length; i++) {
           try {
             changes[i] =
-                TableDrops.run(QueuedConnection.this, entries.get(i), single(entries.get(i)));
+                TableDrops.run(
+                    QueuedConnection.this,
+                    entries.get(i),
+                    getQueryTimeout(),
+                    single(entries.get(i)));
           } catch (BatchUpdateException e) {
             int[] counts = Arrays.stream(changes).mapToInt(count -> (int) count).toArray();
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
@@ -169,13 +174,20 @@ class QueuedConnection extends JDBC4Connection {
     checkOpen();
     beforeStatement();
     checkCursor(type, concurrency, holdability);
+    // With foreign keys, a drop may not even compile if one of their tables is gone.
+    return TableDrops.run(this, sql, 0, () -> compile(sql));
+  }
+
+  private PreparedStatement compile(String sql) throws SQLException {
     boolean mayDrop = TableDrops.mayOccurIn(sql);
     return new JDBC4PreparedStatement(this, sql) {
       @Override
       protected <T> T withConnectionTimeout(SQLCallable<T> work) throws SQLException {
         SqliteSession.Work<T> queued =
             () -> run(this, batchQueryCount == 0 ? sql : null, work::call);
-        return mayDrop ? TableDrops.run(QueuedConnection.this, sql, queued) : queued.run();
+        return mayDrop
+            ? TableDrops.run(QueuedConnection.this, sql, getQueryTimeout(), queued)
+            : queued.run();
       }
 
       @Override

@@ -1,13 +1,16 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.lockstep.sqlite.internal.SqliteSession;
+import java.nio.charset.Charset;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -54,11 +57,13 @@ final class TableDrops {
   private final Connection connection;
   private final SqliteSession session;
   private final String schema;
+  private final String wasWritable;
 
-  private TableDrops(Connection connection, String schema) {
+  private TableDrops(Connection connection, String schema) throws SQLException {
     this.connection = connection;
     this.session = new SqliteSession(connection);
     this.schema = schema;
+    this.wasWritable = session.pragma("writable_schema");
   }
 
   private static String words(String phrase) {
@@ -83,25 +88,35 @@ final class TableDrops {
 
   /** Cuts a script before and after each {@code DROP TABLE}, which no trigger can contain. */
   static List<String> split(String script) {
+    if (!mayOccurIn(script)) {
+      return List.of(script);
+    }
     List<String> parts = new ArrayList<>();
     int start = 0;
-    for (Matcher drop = DROP.matcher(mayOccurIn(script) ? mask(script) : ""); drop.find(); ) {
+    for (Matcher drop = DROP.matcher(mask(script)); drop.find(); ) {
       if (drop.start() > start) {
         parts.add(script.substring(start, drop.start()));
       }
       start = drop.end();
       parts.add(script.substring(drop.start(), start));
     }
-    if (start < script.length() || parts.isEmpty()) {
+    if (start < script.length()) {
       parts.add(script.substring(start));
     }
     return parts;
   }
 
-  /** Calls {@code work}, which runs the first statement of {@code sql}. */
-  static <T> T run(Connection connection, String sql, SqliteSession.Work<T> work)
+  /**
+   * Calls {@code work}, which runs or compiles the first statement of {@code sql}.
+   *
+   * @param timeout the limit for the wait for the write lock in seconds, or 0 for none
+   */
+  static <T> T run(Connection connection, String sql, int timeout, SqliteSession.Work<T> work)
       throws SQLException {
-    String masked = mayOccurIn(sql) ? mask(sql) : "";
+    if (!mayOccurIn(sql)) {
+      return work.run();
+    }
+    String masked = mask(sql);
     Matcher drop = DROP.matcher(masked);
     if (!drop.find()
         || !masked.substring(0, drop.start()).matches("[\\s;]*+")
@@ -113,10 +128,12 @@ final class TableDrops {
             connection,
             drop.group(1) == null ? null : sql.substring(drop.start(1), drop.end(1)),
             sql.substring(drop.start(2), drop.end(2)));
-    return schema == null ? work.run() : new TableDrops(connection, schema).withoutKeys(work);
+    return schema == null
+        ? work.run()
+        : new TableDrops(connection, schema).withoutKeys(timeout, work);
   }
 
-  /** Compiles queries but runs none, because a transaction that has read cannot wait to write. */
+  /** Runs no query, because a transaction that has read cannot wait to write. */
   private static @Nullable String schemaOf(
       Connection connection, @Nullable String qualifier, String table) throws SQLException {
     List<String> schemas = new ArrayList<>(List.of(qualifier == null ? "temp" : qualifier));
@@ -125,7 +142,9 @@ final class TableDrops {
     }
     for (String schema : schemas) {
       try {
-        connection.prepareStatement("SELECT 1 FROM " + schema + "." + table).close();
+        // This compiles only for a table, whereas a query also finds views and functions.
+        String probe = "ALTER TABLE %s.%s RENAME TO %s".formatted(schema, table, SAVEPOINT);
+        connection.prepareStatement(probe).close();
         return schema;
       } catch (SQLException e) {
         if (e.getErrorCode() != SQLITE_ERROR) {
@@ -136,18 +155,18 @@ final class TableDrops {
     return null;
   }
 
-  private <T> T withoutKeys(SqliteSession.Work<T> drop) throws SQLException {
+  private <T> T withoutKeys(int timeout, SqliteSession.Work<T> drop) throws SQLException {
     session.execute("SAVEPOINT " + SAVEPOINT);
     boolean isReleased = false;
     try {
-      // No table has this name, so this only takes the write lock before the schema is read.
-      define(Map.of("sqlite_", ""));
-      Map<String, String> original = new HashMap<>();
-      Map<String, String> keyless = new HashMap<>();
+      // No table has this row, so this only takes the write lock before the schema is read.
+      define(Map.of(0L, new byte[0]), timeout);
+      Map<Long, byte[]> original = new HashMap<>();
+      Map<Long, byte[]> keyless = new HashMap<>();
       readTablesWithKeys(original, keyless);
-      define(keyless);
+      define(keyless, 0);
       SqliteSession.Work<T> outcome = attempt(drop);
-      define(original);
+      define(original, 0);
       session.execute("RELEASE " + SAVEPOINT);
       isReleased = true;
       return outcome.run();
@@ -173,15 +192,18 @@ final class TableDrops {
     }
   }
 
-  private void readTablesWithKeys(Map<String, String> original, Map<String, String> keyless)
+  private void readTablesWithKeys(Map<Long, byte[]> original, Map<Long, byte[]> keyless)
       throws SQLException {
+    // SQLite accepts malformed UTF-8, so each of its bytes is read as a character.
+    String encoding = session.pragma("encoding");
+    Charset charset = encoding.equals("UTF-8") ? ISO_8859_1 : Charset.forName(encoding);
+    String select =
+        "SELECT rowid, CAST(sql AS BLOB) FROM %s.sqlite_master WHERE type = 'table' AND rootpage >"
+            + " 0";
     try (Statement statement = connection.createStatement();
-        ResultSet tables =
-            statement.executeQuery(
-                "SELECT name, sql FROM %s.sqlite_master WHERE type = 'table' AND rootpage > 0"
-                    .formatted(schema))) {
+        ResultSet tables = statement.executeQuery(select.formatted(schema))) {
       while (tables.next()) {
-        String definition = tables.getString(2);
+        String definition = new String(tables.getBytes(2), charset);
         StringBuilder changed = new StringBuilder();
         int start = 0;
         for (Matcher key = FOREIGN_KEY.matcher(mask(definition)); key.find(); start = key.end()) {
@@ -189,38 +211,39 @@ final class TableDrops {
           changed.append(definition, start, key.start()).append(" CHECK (1) ");
         }
         if (start > 0) {
-          original.put(tables.getString(1), definition);
-          keyless.put(tables.getString(1), changed + definition.substring(start));
+          original.put(tables.getLong(1), tables.getBytes(2));
+          keyless.put(tables.getLong(1), (changed + definition.substring(start)).getBytes(charset));
         }
       }
     }
   }
 
-  /** Replaces the definitions of the named tables, as far as they exist. */
-  private void define(Map<String, String> definitions) throws SQLException {
-    String wasWritable = session.pragma("writable_schema");
+  /** Replaces the definitions in the given rows of the schema, as far as these exist. */
+  private void define(Map<Long, byte[]> definitions, int timeout) throws SQLException {
+    int changed = 0;
     session.pragma("writable_schema = ON");
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "UPDATE %s.sqlite_master SET sql = ? WHERE type = 'table' AND name = ?"
-                .formatted(schema))) {
-      int changed = 0;
-      for (Map.Entry<String, String> table : definitions.entrySet()) {
-        update.setString(1, table.getValue());
-        update.setString(2, table.getKey());
-        changed += update.executeUpdate();
+    try (Statement update = connection.createStatement()) {
+      update.setQueryTimeout(timeout);
+      for (Map.Entry<Long, byte[]> table : definitions.entrySet()) {
+        // A literal has the file's encoding, whereas some versions take a parameter for UTF-8.
+        changed +=
+            update.executeUpdate(
+                "UPDATE %s.sqlite_master SET sql = CAST(x'%s' AS TEXT) WHERE rowid = %s"
+                    .formatted(schema, HexFormat.of().formatHex(table.getValue()), table.getKey()));
       }
-      if (changed > 0) {
-        String version = schema + ".schema_version";
-        session.pragma(version + " = " + (Integer.parseInt(session.pragma(version)) + 1));
-      }
-    } finally {
-      session.pragma("writable_schema = " + wasWritable);
+    }
+    session.pragma("writable_schema = " + wasWritable);
+    if (changed > 0) {
+      String version = schema + ".schema_version";
+      session.pragma(version + " = " + (Integer.parseInt(session.pragma(version)) + 1));
+      // SQLite compiles with its cached schema until a statement notices the new version.
+      session.execute("SELECT 1 FROM " + schema + ".sqlite_master LIMIT 0");
     }
   }
 
   private void undo() throws SQLException {
     try {
+      session.pragma("writable_schema = " + wasWritable);
       session.execute("ROLLBACK TO " + SAVEPOINT);
       session.execute("RELEASE " + SAVEPOINT);
     } catch (SQLException e) {
