@@ -2,7 +2,6 @@ package dev.lockstep.trace;
 
 import dev.lockstep.trace.internal.gap.GapMark;
 import dev.lockstep.trace.internal.gap.LostLines;
-import dev.lockstep.trace.internal.guess.Doubt;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -64,7 +63,7 @@ public final class LineReader implements Closeable {
   private Optional<EmbeddedEventFinder> events = Optional.empty();
   private final LostLines lost = new LostLines();
   private boolean isAtGap;
-  private Optional<Doubt> doubt = Optional.empty();
+  private Optional<LostLines.Skipped> doubt = Optional.empty();
 
   /** The text that follows zero bytes on the current line, which may begin another run. */
   private Optional<String> afterZeros = Optional.empty();
@@ -186,7 +185,7 @@ public final class LineReader implements Closeable {
   }
 
   /** Returns the first skipped line of the current run that may be the remains of an event. */
-  Optional<Doubt> doubt() {
+  Optional<LostLines.Skipped> doubt() {
     return doubt;
   }
 
@@ -294,7 +293,7 @@ public final class LineReader implements Closeable {
     int end = LostLines.endOfZeros(text);
     LostLines.Fragment fragment = end > 0 ? LostLines.Fragment.NONE : lost.examine(text);
     if (fragment == LostLines.Fragment.POSSIBLE && doubt.isEmpty()) {
-      doubt = Optional.of(new Doubt(new Origin(name, lineNumber), LostLines.POSSIBLE_FRAGMENT));
+      doubt = Optional.of(new LostLines.Skipped(name, lineNumber));
     }
     isAtGap = end > 0 || fragment == LostLines.Fragment.CERTAIN;
     if (isAtGap) {

@@ -22,6 +22,9 @@ public final class LostLines {
   public static final String POSSIBLE_FRAGMENT =
       "this line was left out, but may be the end of an event whose beginning is missing";
 
+  /** A line of a log that was skipped, although it is a {@link Fragment#POSSIBLE} fragment. */
+  public record Skipped(String log, int line) {}
+
   /** The result of examining a line. */
   public enum Fragment {
     /** The line is not the end of a JSON object, or completes one that has several lines. */
@@ -69,7 +72,7 @@ public final class LostLines {
   }
 
   /**
-   * Returns whether the next line of the log is the end of a JSON object that has lost its
+   * Examines whether the next line of the log is the end of a JSON object that has lost its
    * beginning. The last line of an object that is printed on several lines does not count.
    */
   public Fragment examine(String line) {

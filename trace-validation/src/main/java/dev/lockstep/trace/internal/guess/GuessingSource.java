@@ -1,9 +1,11 @@
 package dev.lockstep.trace.internal.guess;
 
 import dev.lockstep.trace.LoggedValue;
+import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.Place;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceSource;
+import dev.lockstep.trace.internal.gap.LostLines;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,13 @@ public interface GuessingSource {
     Optional<Doubt> own =
         source instanceof GuessingSource guessing ? guessing.doubt() : Optional.empty();
     // The released readers give their doubt as an attachment, which keeps it out of their API.
-    return Stream.concat(own.stream(), source.attachment(Doubt.class).stream())
+    Optional<Doubt> skipped =
+        source
+            .attachment(LostLines.Skipped.class)
+            .map(
+                line ->
+                    new Doubt(new Origin(line.log(), line.line()), LostLines.POSSIBLE_FRAGMENT));
+    return Stream.concat(own.stream(), skipped.stream())
         .min(Comparator.comparingInt(doubt -> doubt.origin().line()));
   }
 }

@@ -9,7 +9,7 @@ import dev.lockstep.search.internal.calls.CallOrder;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
-import dev.lockstep.trace.internal.guess.Doubt;
+import dev.lockstep.trace.internal.gap.LostLines;
 import dev.lockstep.validation.internal.source.CheckedSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,8 +70,8 @@ final class ValidationWarnings {
           .warnings()
           .forEach(warning -> warnings.add(ResultCode.ASSUMED_VALUE.with(log + warning)));
       source
-          .attachment(Doubt.class)
-          .map(doubt -> log + "line " + doubt.origin().line() + ": " + doubt.reason())
+          .attachment(LostLines.Skipped.class)
+          .map(skipped -> log + "line " + skipped.line() + ": " + LostLines.POSSIBLE_FRAGMENT)
           .ifPresent(warning -> warnings.add(ResultCode.SKIPPED_LINE.with(warning)));
     }
     return warnings;
