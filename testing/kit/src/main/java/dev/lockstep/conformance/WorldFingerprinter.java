@@ -69,15 +69,6 @@ final class WorldFingerprinter<M> {
     static final Hidden NONE = new Hidden(0, 0, false);
   }
 
-  /**
-   * The hashes of a part of a world.
-   *
-   * @param terms the structural hash under each permutation
-   * @param checksum the {@link #checksum} of the part when it was looked up
-   */
-  @SuppressWarnings("ArrayRecordComponent") // none is compared
-  private record Part(long[] terms, int checksum) {}
-
   /** Creates a fingerprinter for the worlds of a cluster with these nodes. */
   WorldFingerprinter(List<NodeId> nodes, List<Map<String, String>> permutations) {
     List<Map<String, String>> renamings = new ArrayList<>();
@@ -120,7 +111,7 @@ final class WorldFingerprinter<M> {
     private final long inFlightSum;
     private final long[] usedTerms;
     private final Identity identity;
-    private int checksum;
+    private final int checksum;
 
     /** The content hashes of parts under each permutation: 0 until needed, and none if plain. */
     private @Nullable IdentityHashMap<Object, long[]> hiddenTerms;
@@ -130,7 +121,7 @@ final class WorldFingerprinter<M> {
       long[] sums = new long[structure.renamings()];
       for (int node = 0; node < names.length; node++) {
         statusTerms[node] = new long[sums.length];
-        addStatus(statusTerms[node], node, lookUp(parts, center.status(node)));
+        addStatus(statusTerms[node], node, parts.get(center.status(node)));
         add(sums, statusTerms[node]);
       }
       long ofStatuses = sums[0];
@@ -138,31 +129,34 @@ final class WorldFingerprinter<M> {
       this.inFlight = partsOf(network);
       this.inFlightTerms = new long[inFlight.length][];
       for (int i = 0; i < inFlight.length; i++) {
-        inFlightTerms[i] = lookUp(cacheFor(network), inFlight[i]);
+        inFlightTerms[i] = cacheFor(network).get(inFlight[i]);
         add(sums, inFlightTerms[i]);
       }
       this.inFlightSum = sums[0] - ofStatuses;
       this.usedTerms = termsOfCounters(center.used());
       add(sums, usedTerms);
       this.identity = identityOf(sums, ofStatuses, hashOf(network, inFlightSum), usedTerms[0]);
-    }
-
-    private long[] lookUp(PartCache cache, Object part) {
-      Part known = cache.get(part);
-      checksum = 31 * checksum + known.checksum();
-      return known.terms();
+      this.checksum = checksum();
     }
 
     /** Returns whether a part of the central world has been modified in place. */
     boolean isModified() {
-      int now = 0;
+      return checksum() != checksum;
+    }
+
+    /**
+     * Hashes the central world without the hash codes that it and its network may have cached. The
+     * result cannot be shared with an equal network, which may list its messages in another order.
+     */
+    private int checksum() {
+      int sum = 0;
       for (int node = 0; node < names.length; node++) {
-        now = 31 * now + checksum(center.status(node));
+        sum = 31 * sum + center.status(node).hashCode();
       }
       for (Object part : inFlight) {
-        now = 31 * now + checksum(part);
+        sum = 31 * sum + (part instanceof Network<?> whole ? whole.messages() : part).hashCode();
       }
-      return now != checksum;
+      return sum;
     }
 
     /** Returns the identity of the central world. */
@@ -178,7 +172,7 @@ final class WorldFingerprinter<M> {
         NodeStatus status = world.status(node);
         if (status != center.status(node)) {
           subtract(sums, statusTerms[node]);
-          addStatus(sums, node, parts.get(status).terms());
+          addStatus(sums, node, parts.get(status));
         }
       }
       long ofStatuses = identity.statuses() + sums[0] - identity.permuted()[0];
@@ -209,7 +203,7 @@ final class WorldFingerprinter<M> {
         if (next < inFlight.length && part == inFlight[next]) {
           next++;
         } else {
-          add(sums, cacheFor(changed).get(part).terms());
+          add(sums, cacheFor(changed).get(part));
         }
       }
       while (next < inFlight.length) {
@@ -308,7 +302,7 @@ final class WorldFingerprinter<M> {
 
   /** Counters bypass the cache, because their {@code equals} may ignore a component. */
   private long[] termsOfCounters(Object used) {
-    return used instanceof String ? parts.get(used).terms() : structure.hashes(used);
+    return used instanceof String ? parts.get(used) : structure.hashes(used);
   }
 
   private void addStatus(long[] sums, int node, long[] hashes) {
@@ -320,11 +314,6 @@ final class WorldFingerprinter<M> {
   /** Returns the parts of a network that have terms: the messages of a set, or else the whole. */
   static Object[] partsOf(Network<?> network) {
     return network instanceof MessageSet<?> set ? set.array() : new Object[] {network};
-  }
-
-  /** Hashes a part of a world without the hash code that a network may have cached. */
-  private static int checksum(Object part) {
-    return part instanceof Network<?> network ? network.messages().hashCode() : part.hashCode();
   }
 
   private PartCache cacheFor(Network<?> network) {
@@ -361,7 +350,7 @@ final class WorldFingerprinter<M> {
 
   /** Caches the hashes of parts under each permutation. Messages are mixed as in a set. */
   private final class PartCache {
-    private final ConcurrentMap<Object, Part> recent = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Object, long[]> recent = new ConcurrentHashMap<>();
     private final boolean isMessage;
     private volatile int maxSize = MAX_CACHE_SIZE;
 
@@ -369,12 +358,12 @@ final class WorldFingerprinter<M> {
       this.isMessage = isMessage;
     }
 
-    Part get(Object part) {
-      Part known = recent.get(part);
+    long[] get(Object part) {
+      long[] known = recent.get(part);
       return known != null ? known : compute(part);
     }
 
-    private Part compute(Object part) {
+    private long[] compute(Object part) {
       long[] terms = structure.hashes(part);
       for (int i = 0; isMessage && i < terms.length; i++) {
         terms[i] = HashMixer.of(terms[i]);
@@ -385,7 +374,7 @@ final class WorldFingerprinter<M> {
         recent.keySet().removeIf(old -> !hasHiddenContent || ContentHasher.hasExactEquals(old));
         maxSize = Math.max(MAX_CACHE_SIZE, 2 * recent.size());
       }
-      return recent.computeIfAbsent(part, added -> new Part(terms, checksum(added)));
+      return recent.computeIfAbsent(part, added -> terms);
     }
   }
 }
