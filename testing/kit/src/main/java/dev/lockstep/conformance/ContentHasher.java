@@ -13,6 +13,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,13 +27,17 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.Spliterator;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hashes everything that code can read from a value: all its fields, and the order in which its
  * collections iterate. Unlike {@link StructuralHasher}, this class trusts no hand-written {@code
  * equals} outside the JDK. It does trust the content that a {@link Composed} value or a {@link
- * Network} declares. The hashes differ between JVMs.
+ * Network} declares. Locks, loggers and the private bookkeeping of collections are not content. The
+ * hashes differ between JVMs.
  *
  * <p>Most values are <em>plain</em>: they have no content beyond what {@code equals} compares. They
  * consist of the JDK's values, records with a generated {@code equals}, lists, and sets and maps in
@@ -45,6 +50,15 @@ final class ContentHasher {
   /** Objects that are nested more deeply are identified by reference, to spare the stack. */
   private static final int MAX_DEPTH = 200;
 
+  /** The types of loggers, by name because their libraries are optional. */
+  private static final Set<String> LOGGERS =
+      Set.of(
+          "java.lang.System$Logger",
+          "java.util.logging.Logger",
+          "org.apache.commons.logging.Log",
+          "org.apache.logging.log4j.Logger",
+          "org.slf4j.Logger");
+
   private static final ClassValue<Shape> SHAPES =
       new ClassValue<>() {
         @Override
@@ -55,6 +69,8 @@ final class ContentHasher {
 
   private enum Kind {
     ATOM,
+    EMPTY,
+    REFERENCE,
     LIST,
     SET,
     MAP,
@@ -71,6 +87,7 @@ final class ContentHasher {
    *
    * @param fields the getters of the fields, apart from those that the JDK declares
    * @param nested those of these getters whose values need not be plain
+   * @param constants the static fields of type {@code Object} in the class and around it
    * @param isReadable whether the kind and the fields cover the whole content
    * @param hasExactEquals whether {@code equals} is known to compare all fields
    */
@@ -78,6 +95,7 @@ final class ContentHasher {
       Kind kind,
       List<MethodHandle> fields,
       List<MethodHandle> nested,
+      List<Object> constants,
       boolean isReadable,
       boolean hasExactEquals) {
 
@@ -86,8 +104,9 @@ final class ContentHasher {
       List<MethodHandle> fields = new ArrayList<>();
       List<MethodHandle> nested = new ArrayList<>();
       boolean isReadable = true;
+      boolean hasFields = false;
       for (Class<?> at = type;
-          at != null && kind != Kind.ATOM && kind != Kind.DECLARED;
+          at != null && kind != Kind.ATOM && kind != Kind.EMPTY && kind != Kind.DECLARED;
           at = at.getSuperclass()) {
         for (Field field : at.getDeclaredFields()) {
           if (Modifier.isStatic(field.getModifiers())) {
@@ -95,6 +114,10 @@ final class ContentHasher {
           }
           if (isOfJdk(at) || !field.trySetAccessible()) {
             isReadable &= kind != Kind.OBJECT;
+            continue;
+          }
+          hasFields = true;
+          if ((Collection.class.isAssignableFrom(type) || kind == Kind.MAP) && !isExposed(field)) {
             continue;
           }
           Class<?> held = field.getType();
@@ -105,8 +128,9 @@ final class ContentHasher {
         }
       }
       boolean hasExactEquals =
-          kind == Kind.OBJECT ? isReadable && hasGeneratedEquals(type) : fields.isEmpty();
-      return new Shape(kind, fields, nested, isReadable, hasExactEquals);
+          kind == Kind.OBJECT ? isReadable && hasGeneratedEquals(type) : !hasFields;
+      List<Object> constants = fields.isEmpty() ? List.of() : constantsOf(type);
+      return new Shape(kind, fields, nested, constants, isReadable, hasExactEquals);
     }
   }
 
@@ -166,8 +190,8 @@ final class ContentHasher {
       return false;
     }
     return switch (shape.kind()) {
-      case ATOM -> true;
-      case QUEUE, ARRAY, ENTRY -> false;
+      case ATOM, EMPTY -> true;
+      case QUEUE, ARRAY, ENTRY, REFERENCE -> false;
       case OPTIONAL -> isPlain(((Optional<?>) value).orElse(null), null, withOrder);
       case DECLARED -> isPlain(declaredContent(value), null, withOrder);
       case LIST -> arePlain((List<?>) value, withOrder);
@@ -262,6 +286,9 @@ final class ContentHasher {
     /** The hash of each visited object, or the number of its visit until the hash is known. */
     private final IdentityHashMap<Object, Long> visited = new IdentityHashMap<>(4);
 
+    /** The constants of the visited classes. Unlike a lock, a constant may stand for a value. */
+    private final List<Object> constants = new ArrayList<>(0);
+
     Walk(int renaming) {
       this.renaming = renaming;
     }
@@ -271,7 +298,9 @@ final class ContentHasher {
         return structure.hash(value, renaming);
       }
       Shape shape = SHAPES.get(value.getClass());
-      if (!shape.isReadable() || depth > MAX_DEPTH) {
+      if (!shape.isReadable()
+          || depth > MAX_DEPTH
+          || (shape.kind() == Kind.EMPTY && constants.contains(value))) {
         return HashMixer.of(references.computeIfAbsent(value, any -> references.size()), renaming);
       }
       if (shape.fields().isEmpty()) {
@@ -281,6 +310,7 @@ final class ContentHasher {
       if (known != null) {
         return known;
       }
+      constants.addAll(shape.constants());
       long hash = hashElements(value, shape.kind(), depth + 1);
       for (MethodHandle field : shape.fields()) {
         hash = HashMixer.of(hash, hash(StructuralHasher.get(field, value), depth + 1));
@@ -292,7 +322,8 @@ final class ContentHasher {
     private long hashElements(Object value, Kind kind, int depth) {
       long hash = 0;
       switch (kind) {
-        case ATOM, OBJECT -> hash = StructuralHasher.nameOf(value.getClass());
+        case REFERENCE -> hash = hash(((AtomicReference<?>) value).get(), depth);
+        case ATOM, EMPTY, OBJECT -> hash = StructuralHasher.nameOf(value.getClass());
         case DECLARED ->
             hash =
                 HashMixer.of(
@@ -346,8 +377,47 @@ final class ContentHasher {
       return Kind.ENTRY;
     } else if (type.isArray()) {
       return Kind.ARRAY;
+    } else if (type == Object.class
+        || type.getPackageName().equals(Lock.class.getPackageName())
+        || isLogger(type)) {
+      return Kind.EMPTY;
+    } else if (type == AtomicReference.class) {
+      return Kind.REFERENCE;
     }
     return type == Optional.class ? Kind.OPTIONAL : isOfJdk(type) ? Kind.ATOM : Kind.OBJECT;
+  }
+
+  private static boolean isLogger(@Nullable Class<?> type) {
+    return type != null
+        && (LOGGERS.contains(type.getName())
+            || isLogger(type.getSuperclass())
+            || Arrays.stream(type.getInterfaces()).anyMatch(ContentHasher::isLogger));
+  }
+
+  /** Returns whether other classes can read a field of a collection, directly or by its getter. */
+  private static boolean isExposed(Field field) {
+    String getter = "(?i)(get|is)?" + Pattern.quote(field.getName());
+    return !Modifier.isPrivate(field.getModifiers())
+        || Arrays.stream(field.getDeclaringClass().getDeclaredMethods())
+            .anyMatch(method -> method.getName().matches(getter));
+  }
+
+  private static List<Object> constantsOf(Class<?> type) {
+    List<Object> constants = new ArrayList<>();
+    for (Class<?> at = type; at != null; at = at.getEnclosingClass()) {
+      for (Field field : at.getDeclaredFields()) {
+        if (Modifier.isStatic(field.getModifiers())
+            && field.getType() == Object.class
+            && field.trySetAccessible()) {
+          try {
+            constants.add(field.get(null));
+          } catch (IllegalAccessException e) {
+            throw new IllegalStateException("an accessible field cannot be read: " + field, e);
+          }
+        }
+      }
+    }
+    return constants;
   }
 
   private static boolean declaresContent(Class<?> type) {

@@ -12,6 +12,7 @@ import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -23,9 +24,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -185,6 +191,142 @@ class HiddenContentTest {
         cached(state -> state.names.isEmpty() && state.last[0].equals(B)), Verdict.VIOLATED);
   }
 
+  /** A state with a component that equals ignores. */
+  private record Extended(Set<NodeId> names, Object extra) {
+    static final Object FIRST = new Object();
+    static final Object SECOND = new Object();
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Extended that && names.equals(that.names);
+    }
+
+    @Override
+    public int hashCode() {
+      return names.hashCode();
+    }
+  }
+
+  private static Code<Extended> extended(
+      Object initial, BiFunction<Object, NodeId, Object> next, Predicate<Extended> fails) {
+    return new Code<>(
+        new Extended(Set.of(), initial),
+        (state, name) ->
+            new Extended(
+                new TreeSet<>(toggled(state.names(), name)), next.apply(state.extra(), name)),
+        Extended::names,
+        fails);
+  }
+
+  @Test
+  void locks_loggers_and_memoized_values_do_not_keep_states_apart() throws Exception {
+    List<Supplier<Object>> extras =
+        List.of(
+            Object::new,
+            ReentrantLock::new,
+            ReentrantReadWriteLock::new,
+            () -> System.getLogger("test"),
+            Logger::getAnonymousLogger,
+            AtomicReference::new);
+    for (Supplier<Object> extra : extras) {
+      assertVerdict(
+          extended(extra.get(), (old, name) -> extra.get(), state -> false), Verdict.HOLDS);
+    }
+  }
+
+  @Test
+  void a_fault_that_depends_on_a_constant_object_is_found() throws Exception {
+    assertVerdict(
+        extended(
+            Extended.FIRST,
+            (old, name) -> name.equals(A) ? Extended.FIRST : Extended.SECOND,
+            state -> state.names().isEmpty() && state.extra().equals(Extended.SECOND)),
+        Verdict.VIOLATED);
+  }
+
+  /** An empty list with a private counter that has no bound, and a field that it exposes. */
+  private static final class Versioned extends AbstractList<NodeId> {
+    private final int version;
+    private final NodeId last;
+
+    Versioned(int version, NodeId last) {
+      this.version = version;
+      this.last = last;
+    }
+
+    static Object next(Object old, NodeId name) {
+      return new Versioned(((Versioned) old).version + 1, name);
+    }
+
+    NodeId last() {
+      return last;
+    }
+
+    @Override
+    public NodeId get(int index) {
+      throw new IndexOutOfBoundsException(index);
+    }
+
+    @Override
+    public int size() {
+      return 0;
+    }
+  }
+
+  @Test
+  void the_content_of_a_collection_is_what_it_exposes() throws Exception {
+    assertVerdict(extended(new Versioned(0, A), Versioned::next, state -> false), Verdict.HOLDS);
+    assertVerdict(
+        extended(
+            new Versioned(0, A),
+            Versioned::next,
+            state -> state.names().isEmpty() && ((Versioned) state.extra()).last().equals(B)),
+        Verdict.VIOLATED);
+  }
+
+  /** A network that never delivers, and that lists its messages in the order of their sending. */
+  private record Archive(Set<Note> all) implements Network<Note> {
+    @Override
+    public List<Note> messages() {
+      return List.copyOf(all);
+    }
+
+    @Override
+    public List<Delivery<Note>> deliveries() {
+      return List.of();
+    }
+
+    @Override
+    public Network<Note> receive(Delivery<Note> delivery) {
+      return this;
+    }
+
+    @Override
+    public Network<Note> send(NodeId from, List<Note> messages) {
+      Set<Note> more = new LinkedHashSet<>(all);
+      more.addAll(messages);
+      return new Archive(more);
+    }
+
+    @Override
+    public List<Fault<Note>> faults() {
+      return List.of();
+    }
+  }
+
+  @Test
+  void equal_networks_may_list_their_messages_in_different_orders() throws Exception {
+    var code =
+        new Code<Set<NodeId>>(
+            Set.of(),
+            (set, name) -> new TreeSet<>(toggled(set, name)),
+            set -> set,
+            set -> false,
+            new Archive(Set.of()),
+            action -> List.of(new Note(action.arguments().contains(A) ? 1 : 2, false)));
+    assertThat(compare(code, ComparisonOptions.DEFAULT).verdict()).isEqualTo(Verdict.HOLDS);
+  }
+
   private record Declared(Set<NodeId> content, int steps) implements Composed {
     @Override
     public boolean equals(@Nullable Object other) {
@@ -208,20 +350,20 @@ class HiddenContentTest {
         Verdict.HOLDS);
   }
 
-  private record Note(boolean isFatal) implements Comparable<Note> {
+  private record Note(int number, boolean isFatal) implements Comparable<Note> {
     @Override
     public int compareTo(Note other) {
-      return 0;
+      return Integer.compare(number, other.number);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof Note;
+      return other instanceof Note that && number == that.number;
     }
 
     @Override
     public int hashCode() {
-      return 0;
+      return number;
     }
   }
 
@@ -238,7 +380,7 @@ class HiddenContentTest {
                 set -> set,
                 set -> false,
                 network,
-                action -> List.of(new Note(isFaulty && action.name().equals("Remove")))),
+                action -> List.of(new Note(0, isFaulty && action.name().equals("Remove")))),
             isFaulty ? Verdict.VIOLATED : Verdict.HOLDS);
       }
     }
