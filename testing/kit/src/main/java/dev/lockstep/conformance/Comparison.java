@@ -2,12 +2,12 @@ package dev.lockstep.conformance;
 
 import static dev.lockstep.kit.internal.Tasks.since;
 
-import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.conformance.WorldExpansion.CodeStep;
 import dev.lockstep.conformance.WorldExpansion.Mismatch;
 import dev.lockstep.conformance.WorldExpansion.Source;
 import dev.lockstep.conformance.WorldFingerprinter.Hidden;
 import dev.lockstep.conformance.WorldFingerprinter.Identity;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.Reduction;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -272,17 +272,17 @@ public final class Comparison<M> {
     second.elapsedBeforeResume = elapsed();
     ComparisonReport report = second.run();
     return report.exhausted().isPresent()
-        ? report(Optional.empty(), report.exhausted().map(why -> why + unsaved.orElse("")))
+        ? report(
+            Optional.empty(),
+            report
+                .exhausted()
+                .map(why -> why.equals(Texts.HIDDEN_CONTENT) ? why : why + unsaved.orElse("")))
         : deleteCheckpoint(report);
   }
 
   private Optional<String> exhausted() {
     if (contentLimit.isPresent() && contentLimit.get().isExceeded(worlds.size(), depth)) {
-      return Optional.of(
-          "equal states of the code keep differing in the order of a set or in a field that"
-              + " equals ignores. If that cannot influence a step, implement Composed and leave it"
-              + " out of the content"
-              + ResultCode.HIDDEN_CONTENT.tag());
+      return Optional.of(Texts.HIDDEN_CONTENT);
     }
     return options.stop().getAsBoolean()
         ? Optional.of(INTERRUPTED)

@@ -7,6 +7,7 @@ import dev.lockstep.core.Composed;
 import dev.lockstep.core.Core;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
@@ -148,6 +149,7 @@ class HiddenContentTest {
     var code = counted(Integer.MAX_VALUE, state -> state.steps() == 1_000_000);
     assertVerdict(code, Verdict.INCONCLUSIVE);
     assertThat(compare(code, ComparisonOptions.DEFAULT).exhausted().orElseThrow())
+        .isEqualTo(Texts.HIDDEN_CONTENT)
         .endsWith("[hidden-content]");
   }
 

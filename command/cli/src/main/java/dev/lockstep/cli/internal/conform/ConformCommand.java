@@ -34,6 +34,7 @@ import dev.lockstep.conformance.ConformanceText;
 import dev.lockstep.conformance.Divergence;
 import dev.lockstep.conformance.LoadedModel;
 import dev.lockstep.diagram.StepNames;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.tlc.SpecException;
@@ -250,7 +251,7 @@ public final class ConformCommand implements Callable<Integer> {
   }
 
   private static boolean hasTooMuchHiddenContent(ConformanceReport report) {
-    return report.comparison().exhausted().orElse("").contains(ResultCode.HIDDEN_CONTENT.tag());
+    return report.comparison().exhausted().equals(Optional.of(Texts.HIDDEN_CONTENT));
   }
 
   private int replay(Catalog catalog, Protocol chosen, Binding<?> binding, Path file)
