@@ -100,6 +100,47 @@ final class SimulatedLivenessTest extends SmallModelTestBase {
     assertThat(result.warnings()).singleElement().asString().contains("does not check", reason);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"x = 1 | x' = 2 * x | x > 2", "x = <<1>> | x' = x \\o x | Len(x) > 2"})
+  void growth_beyond_the_depth_does_not_harm_the_walk(String init, String next, String goal)
+      throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Spec == %s /\\ [][%s]_x /\\ WF_x(%s)
+        Ends == <>(%s)
+        """
+            .formatted(init, next, next, goal);
+    Search search = new Search.Simulation(1, 4, OptionalLong.of(1), /* coverage= */ false);
+
+    Result result =
+        TestSpecs.search(source(model, "SPECIFICATION Spec PROPERTY Ends"), search, Engine.AUTO)
+            .result();
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.warnings()).noneMatch(text -> text.matches(".*(memory|be evaluated).*"));
+  }
+
+  @Test
+  void the_walk_goes_on_after_a_state_whose_successors_never_end() throws Exception {
+    String model =
+        """
+        VARIABLE x
+        Next == x' = x + 1 /\\ (x > 30 => \\A a, b, c, d \\in 1 .. 1000 : a + b + c + d > 0 - x)
+        Spec == x = 0 /\\ [][Next]_x /\\ WF_x(x' = x + 1)
+        Ends == <>(x > 2)
+        """;
+
+    Result result =
+        TestSpecs.search(source(model, "SPECIFICATION Spec PROPERTY Ends"), limits(20), Engine.AUTO)
+            .result();
+
+    assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(result.warnings()).singleElement().asString().contains("Ends", "take too long");
+  }
+
   @Test
   void temporal_properties_can_be_left_out() throws Exception {
     Result result =

@@ -4,25 +4,36 @@ import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.evaluator.internal.liveness.LtlFormula;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
+import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import dev.lockstep.tlc.engine.internal.behaviours.RunTemporalCheck;
 import dev.lockstep.tlc.engine.internal.behaviours.TemporalLabels;
+import dev.lockstep.tlc.engine.internal.checking.LiveExpressions;
+import dev.lockstep.tlc.engine.internal.checking.LiveExpressions.Kind;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.engine.internal.simulation.SampledGraph.Successors;
+import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
+import tlc2.tool.liveness.LiveExprNode;
 
 /**
  * Checks the temporal properties on a {@link SampledGraph} around random behaviours. TLC repeats
@@ -31,8 +42,11 @@ import tlc2.tool.TLCState;
  * <p>A graph costs far more than a behaviour, so only some behaviours get one. The behaviours are
  * dealt to lanes by their numbers. A lane pays for each graph with the steps of its later
  * behaviours, and gets the next graph when it has no debt. The graphs thus cost about as much as
- * the walk, and the choice depends on neither the clock nor the number of workers. This class is
- * thread-safe.
+ * the walk, and the choice depends on neither the clock nor the number of workers.
+ *
+ * <p>No count can foresee the work inside one evaluation, which may grow exponentially beyond the
+ * walk. If one state takes too long, or the memory runs out, the search for loops therefore ends
+ * with a warning, and the walk goes on. This class is thread-safe.
  */
 final class LoopSearch {
 
@@ -43,6 +57,18 @@ final class LoopSearch {
 
   /** The number of lanes that get graphs. Their steps count for those of all lanes. */
   private static final int SEARCHING_LANES = 16;
+
+  /**
+   * The number of behaviours up to which graphs have their full size from the start. A longer
+   * search may be ended by a time limit, so its graphs grow with the steps that their lanes earn.
+   */
+  private static final int FEW_BEHAVIOURS = 10_000;
+
+  /** The size of the first graphs of a longer search. */
+  private static final int FIRST_STEPS = 256;
+
+  /** The processor time for the successors of one state, which usually take microseconds. */
+  private static final Duration MAX_STATE_TIME = Duration.ofMillis(200);
 
   private record CompiledLabels(CompiledTemporalFormula temporal, EvaluatorSession session)
       implements TemporalLabels<Value[]> {
@@ -77,17 +103,46 @@ final class LoopSearch {
   private final LoadedSpec spec;
   private final WeightedActions actions;
   private final long seed;
+  private final boolean givesCredit;
+
+  /** The factor by which the temporal formula makes a step of a graph more expensive. */
+  private final long stepCost;
+
+  private volatile boolean isAbandoned;
 
   // Each element is used by one behaviour at a time, in the order that awaitTurn enforces.
   private final long[] debts = new long[SEARCHING_LANES];
+  private final long[] earnings = new long[SEARCHING_LANES];
   private final long[] lastEnded = new long[LANES];
 
-  LoopSearch(TlcSimulationModel model, Map<String, Double> weights, long seed)
+  LoopSearch(TlcSimulationModel model, Map<String, Double> weights, Search.Simulation plan)
       throws SpecException {
     this.model = model;
     this.spec = model.spec();
     this.actions = new WeightedActions(spec, weights);
-    this.seed = seed;
+    this.seed = plan.seed();
+    this.givesCredit = plan.behaviours().orElse(Long.MAX_VALUE) <= FEW_BEHAVIOURS;
+    long conjuncts =
+        Stream.of(spec.tool().getTemporals())
+            .map(each -> new ContextualFormula(each.pred, each.con).normalForm(spec.tool()))
+            .mapToLong(LoopSearch::tableauConjuncts)
+            .sum();
+    this.stepCost = Math.max(1, conjuncts * conjuncts / 16);
+  }
+
+  /**
+   * Counts the conjuncts such as {@code P ~> Q}. Unlike fairness conditions, they enlarge both the
+   * tableau and the work for each of its transitions.
+   */
+  private static long tableauConjuncts(LiveExprNode formula) {
+    return switch (LiveExpressions.kind(formula)) {
+      case AND ->
+          LiveExpressions.operands(formula, Kind.AND).stream()
+              .mapToLong(LoopSearch::tableauConjuncts)
+              .sum();
+      case ALWAYS -> LiveExpressions.kind(LiveExpressions.body(formula)) == Kind.OR ? 1 : 0;
+      default -> 0;
+    };
   }
 
   /** Returns whether a spec has temporal properties that can be checked. Warns of any others. */
@@ -143,26 +198,65 @@ final class LoopSearch {
       RandomBehaviour behaviour,
       @Nullable CompiledSimulationModel compiled,
       boolean prefersTlc,
-      BooleanSupplier isOver) {
+      BooleanSupplier isNeedless) {
     int lane = lane(number);
-    if (lane >= SEARCHING_LANES) {
+    if (lane >= SEARCHING_LANES || isAbandoned) {
       return Optional.empty();
     }
-    debts[lane] -= (long) behaviour.length() * LANES / SEARCHING_LANES;
+    long earned = (long) behaviour.length() * LANES / SEARCHING_LANES;
+    earnings[lane] += earned;
+    debts[lane] -= earned;
     if (debts[lane] > 0) {
       return Optional.empty();
     }
     long random = Value.mix(Value.mix(seed) + number);
-    Result result =
-        model
-            .control()
-            .explain(
-                () ->
-                    Optional.ofNullable(prefersTlc ? null : compiled)
-                        .flatMap(ours -> searchCompiled(behaviour, ours, random, isOver))
-                        .orElseGet(() -> searchWithTlc(behaviour, compiled, random, isOver)));
-    debts[lane] += result.cost();
-    return result.counterexample();
+    // Each size gets about the same share of the time.
+    long size = (long) SampledGraph.USUAL_STEPS << Math.min(6, Long.numberOfTrailingZeros(random));
+    long affordable = givesCredit ? size : Math.max(FIRST_STEPS, earnings[lane]);
+    long steps = Math.ceilDiv(Math.min(size, affordable), stepCost);
+    BooleanSupplier isOver = () -> isAbandoned || isNeedless.getAsBoolean();
+    try {
+      Result result =
+          model
+              .control()
+              .explain(
+                  () ->
+                      Optional.ofNullable(prefersTlc ? null : compiled)
+                          .flatMap(ours -> searchCompiled(behaviour, ours, random, steps, isOver))
+                          .orElseGet(
+                              () -> searchWithTlc(behaviour, compiled, random, steps, isOver)));
+      debts[lane] += result.cost() * stepCost;
+      return result.counterexample();
+    } catch (OutOfMemoryError e) {
+      abandon("the search for loops ran out of memory");
+      return Optional.empty();
+    }
+  }
+
+  private void abandon(String reason) {
+    isAbandoned = true;
+    warn(spec, reason);
+  }
+
+  /** Evaluates the successors of a state. Abandons the search for loops if that takes too long. */
+  private <S> Optional<Successors<S>> inTime(
+      @Nullable CompiledSimulationModel compiled, Supplier<Optional<Successors<S>>> successors) {
+    ThreadMXBean clock = ManagementFactory.getThreadMXBean();
+    // The first attempt may have spent its time on loading and compiling code.
+    for (int attempt = 0; attempt < 2; attempt++) {
+      long end = clock.getCurrentThreadCpuTime() + MAX_STATE_TIME.toNanos();
+      BooleanSupplier mayEnd =
+          () ->
+              clock.getCurrentThreadCpuTime() > end
+                  && (compiled == null || !compiled.program().isTranslating());
+      Optional<Optional<Successors<S>>> found =
+          TimeLimit.attempt(MAX_STATE_TIME, mayEnd, successors::get);
+      if (found.isPresent()) {
+        return found.get();
+      }
+    }
+    abandon("the search for loops reached a state whose successors take too long");
+    return Optional.empty();
   }
 
   /** Searches with Lockstep's evaluator. Returns empty if the evaluation has to be left to TLC. */
@@ -170,6 +264,7 @@ final class LoopSearch {
       RandomBehaviour behaviour,
       CompiledSimulationModel compiled,
       long random,
+      long steps,
       BooleanSupplier isOver) {
     List<Value[]> states;
     SampledGraph<Value[]> graph;
@@ -181,7 +276,11 @@ final class LoopSearch {
               .orElseGet(behaviour::compiledPrefix);
       CompiledLabels labels = new CompiledLabels(compiled.temporal(), session);
       graph = new SampledGraph<>(labels, states, StepCursor::hash);
-      graph.explore(from -> successors(from, compiled, session), random, isOver);
+      graph.explore(
+          from -> inTime(compiled, () -> Optional.of(successors(from, compiled, session))),
+          random,
+          steps,
+          isOver);
       if (graph.findLasso(isOver).isEmpty()) {
         return Optional.of(new Result(graph.cost(), Optional.empty()));
       }
@@ -205,6 +304,7 @@ final class LoopSearch {
       RandomBehaviour behaviour,
       @Nullable CompiledSimulationModel compiled,
       long random,
+      long steps,
       BooleanSupplier isOver) {
     List<TLCState> states =
         behaviour
@@ -217,7 +317,7 @@ final class LoopSearch {
                         .toList());
     RunTemporalCheck check = newTlcCheck();
     SampledGraph<TLCState> graph = new SampledGraph<>(check, states, this::key);
-    graph.explore(this::successors, random, isOver);
+    graph.explore(from -> inTime(null, () -> successors(from)), random, steps, isOver);
     return new Result(graph.cost(), counterexample(graph, states.getFirst(), check, isOver));
   }
 
@@ -233,36 +333,30 @@ final class LoopSearch {
     return StepCursor.hash(model.converter().fromTlc(state));
   }
 
-  private Map<Long, Value[]> successors(
+  private Successors<Value[]> successors(
       Value[] from, CompiledSimulationModel compiled, EvaluatorSession session) {
-    Map<Long, Value[]> found = new HashMap<>();
+    Successors<Value[]> found = new Successors<>();
     actions.anyStep(
         new CompiledCursor(compiled, session, actions.maxNesting(), from),
-        (disjunct, index, target) -> {
-          found.putIfAbsent(StepCursor.hash(target), target);
-          return false;
-        });
-    found.values().removeIf(to -> !compiled.program().isWithinConstraints(session, from, to));
+        (disjunct, index, target) -> found.add(from, target, target));
+    found.byKey.values().removeIf(to -> !compiled.program().isWithinConstraints(session, from, to));
     return found;
   }
 
-  private Map<Long, TLCState> successors(TLCState from) {
-    Map<Long, TLCState> found = new HashMap<>();
+  private Optional<Successors<TLCState>> successors(TLCState from) {
+    Successors<TLCState> found = new Successors<>();
     TlcCursor cursor = new TlcCursor(model, actions.maxNesting(), from);
     try {
       actions.anyStep(
           cursor,
-          (disjunct, index, target) -> {
-            found.putIfAbsent(StepCursor.hash(target), cursor.target(index));
-            return false;
-          });
+          (disjunct, index, target) -> found.add(cursor.state(), target, cursor.target(index)));
       found
+          .byKey
           .values()
           .removeIf(to -> !spec.tool().isInModel(to) || !spec.tool().isInActions(from, to));
-      return found;
+      return Optional.of(found);
     } catch (RuntimeException | StackOverflowError e) {
-      // Errors in steps are left to the walk. A subgraph may lack any edges.
-      return Map.of();
+      return Optional.empty();
     }
   }
 

@@ -146,7 +146,7 @@ public abstract class RandomSimulation implements LoadedCheck {
             ? new SwarmWalk(model, initial, swarm)
             : isLikeTlc ? new ActionWalk(model, initial) : new UniformWalk(model, initial);
     Map<String, Double> weights = search instanceof Search.Swarm swarm ? swarm.weights() : Map.of();
-    this.loops = searchesLoops ? new LoopSearch(model, weights, plan.seed()) : null;
+    this.loops = searchesLoops ? new LoopSearch(model, weights, plan) : null;
     this.simulator = SimulatorAdapter.install(spec.tool(), plan, this.workers);
     this.engine = engine;
     this.compiled = engine == Engine.TLC ? null : compile(spec, plan, attempts);
@@ -578,8 +578,9 @@ public abstract class RandomSimulation implements LoadedCheck {
       throws SpecException {
     boolean prefersTlc = attempts.isGivenUp() || timings.prefersTlc();
     Optional<CheckFailure> finding = behaviour.run().flatMap(TlcRun::finding);
+    boolean isComplete = !isNeedless(number);
     Optional<TlcRun> lasso =
-        loops == null || finding.isPresent() || isNeedless(number)
+        loops == null || finding.isPresent() || !isComplete
             ? Optional.empty()
             : loops.check(number, behaviour, compiled, prefersTlc, () -> isNeedless(number));
     // If TLC has swallowed the abort of an evaluation, the finding is meaningless.
@@ -605,7 +606,8 @@ public abstract class RandomSimulation implements LoadedCheck {
         recordFailure(failed);
       }
     }
-    if (isNeedless(number)) {
+    // A complete behaviour counts even if the search was cancelled during its graph.
+    if (!isComplete || followsFailure(number)) {
       return false;
     }
     walk.onFinished(number, behaviour, finding.isPresent());
@@ -651,8 +653,12 @@ public abstract class RandomSimulation implements LoadedCheck {
   }
 
   private boolean isNeedless(long number) {
+    return cancelled || followsFailure(number);
+  }
+
+  private boolean followsFailure(long number) {
     FailedBehaviour known = found;
-    return cancelled || (known != null && known.number() < number);
+    return known != null && known.number() < number;
   }
 
   private synchronized void recordFailure(FailedBehaviour another) {

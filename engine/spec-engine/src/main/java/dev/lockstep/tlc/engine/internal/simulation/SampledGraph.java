@@ -32,6 +32,35 @@ import java.util.function.ToLongFunction;
  */
 final class SampledGraph<S> {
 
+  /** The usual number of steps of a search. The largest search has 64 times as many. */
+  static final int USUAL_STEPS = 2048;
+
+  /** The size of the new values at which a search ends, in the words of {@link Value#weight}. */
+  private static final long MAX_WORDS = 1L << 25;
+
+  /** The size of the new values that costs as much as a step. */
+  private static final int WORDS_PER_STEP = 1024;
+
+  /** The successors of one state by their keys. A subgraph may lack any of them. */
+  static final class Successors<S> {
+    final Map<Long, S> byKey = new HashMap<>();
+    private long words;
+
+    /** Adds the target of a step, and returns whether there is no room for more. */
+    boolean add(Value[] from, Value[] to, S target) {
+      if (byKey.putIfAbsent(StepCursor.hash(to), target) == null) {
+        for (int i = 0; i < to.length; i++) {
+          words += to[i].hash() == from[i].hash() ? 0 : to[i].weight();
+        }
+      }
+      return steps() > 4 * USUAL_STEPS;
+    }
+
+    private long steps() {
+      return byKey.size() + words / Math.max(1, byKey.size()) / WORDS_PER_STEP * byKey.size();
+    }
+  }
+
   /** A state on the stack of the depth-first search, with the successors that are left to try. */
   private record Frame<S>(long key, Iterator<Map.Entry<Long, S>> untried) {}
 
@@ -73,15 +102,20 @@ final class SampledGraph<S> {
    * that such a search completes has no way out, so it contains a fair loop unless a constraint
    * cuts it off. The search then goes on for as long again, to find the loops that lead there.
    *
-   * @param successors returns the successors within the constraints, by their keys
-   * @param random determines the start, the order and the size of the search, and whether it takes
-   *     only the steps of fair actions. These usually exclude the faults, so that the system
-   *     settles
+   * @param successors returns the successors within the constraints, or empty if they cannot be
+   *     evaluated
+   * @param random determines the start and the order of the search, and whether it takes only the
+   *     steps of fair actions. These usually exclude the faults, so that the system settles
+   * @param steps the number of steps after which the search ends
    */
-  void explore(Function<S, Map<Long, S>> successors, long random, BooleanSupplier isOver) {
+  void explore(
+      Function<S, Optional<Successors<S>>> successors,
+      long random,
+      long steps,
+      BooleanSupplier isOver) {
     boolean takesOnlyFairSteps = random < 0;
-    // Each size, from 2,048 to 131,072 steps, gets about the same share of the time.
-    long limit = 2048L << Math.min(6, Long.numberOfTrailingZeros(random));
+    long limit = steps;
+    long words = 0;
     Map<Long, Integer> numbers = new HashMap<>();
     Deque<Frame<S>> stack = new ArrayDeque<>();
     // The roots of the open components, as in the path-based algorithm of Gabow.
@@ -90,14 +124,21 @@ final class SampledGraph<S> {
     // earlier.
     List<Long> known = List.copyOf(states.keySet());
     Long next = known.get(Math.min(known.size() - 1, Math.floorMod(random >> 8, 2 * known.size())));
-    while (generated < limit && !isOver.getAsBoolean()) {
+    while (generated < limit && words < MAX_WORDS && !isOver.getAsBoolean()) {
       if (next != null) {
         roots.push(expanded);
         numbers.put(next, expanded++);
-        List<Map.Entry<Long, S>> found = new ArrayList<>(successors.apply(state(next)).entrySet());
+        Optional<Successors<S>> evaluated = successors.apply(state(next));
+        if (evaluated.isEmpty() && !known.contains(next)) {
+          // Errors in steps are left to the walk, and ENABLED would fail here for the same reason.
+          states.remove(next);
+        }
+        Successors<S> all = evaluated.orElseGet(Successors::new);
+        List<Map.Entry<Long, S>> found = new ArrayList<>(all.byKey.entrySet());
         found.sort(Comparator.comparingLong(each -> Value.mix(each.getKey() + random)));
         edgesOf(next).addAll(found.stream().map(Map.Entry::getKey).toList());
-        generated += 1 + found.size();
+        generated += 1 + all.steps();
+        words += all.words;
         stack.push(new Frame<>(next, found.iterator()));
         next = null;
       }
