@@ -200,7 +200,9 @@ final class LoopSearch {
       boolean prefersTlc,
       BooleanSupplier isNeedless) {
     int lane = lane(number);
-    if (lane >= SEARCHING_LANES || isAbandoned) {
+    // Without credit, the walk goes first, and one more lane joins in each round, the last first.
+    boolean hasJoined = givesCredit || number / LANES + lane >= SEARCHING_LANES - 1;
+    if (lane >= SEARCHING_LANES || !hasJoined || isAbandoned) {
       return Optional.empty();
     }
     long earned = (long) behaviour.length() * LANES / SEARCHING_LANES;
