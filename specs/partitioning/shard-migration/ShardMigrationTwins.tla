@@ -72,4 +72,15 @@ HasLeftOrNotJoined(s, e) == e = epoch[s] => role[s] \in {"owner", "idle"}
 
 \* The donor does not send a key again after a write.
 CatchUpNever(s, k) == FALSE
+
+-----------------------------------------------------------------------------
+(* The client.                                                             *)
+
+\* A client ignores an assignment that skips an epoch.
+RerouteToNextEpoch(c, m) ==
+  /\ m.type = "Moved" /\ m.to = c
+  /\ m.route.epoch = route[c].epoch + 1
+  /\ route' = [route EXCEPT ![c] = m.route]
+  /\ msgs' = msgs \cup {Request(c, m.route.owner, number[c], op) : op \in asked[c]}
+  /\ UNCHANGED <<storeVars, number, asked, told>>
 =============================================================================
