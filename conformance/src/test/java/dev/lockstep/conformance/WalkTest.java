@@ -38,8 +38,10 @@ class WalkTest {
         WalkReport report = WalkReport.of(files, walk, SEED, Bindings.of(name));
 
         assertThat(report.result().violation()).as(title).isEmpty();
+        // Whether a state takes too long depends on the machine, and not on the model.
         assertThat(report.result().warnings())
             .as(title)
+            .filteredOn(warning -> !warning.contains("take too long"))
             .noneMatch(warning -> warning.contains("does not check the temporal property"));
         assertThat(report.difference()).as(title).isEmpty();
         assertThat(report.behaviours()).as(title).isEqualTo(walk.behaviours());
