@@ -198,10 +198,11 @@ final class TableDrops {
     String encoding = session.pragma("encoding");
     Charset charset = encoding.equals("UTF-8") ? ISO_8859_1 : Charset.forName(encoding);
     String select =
-        "SELECT rowid, CAST(sql AS BLOB) FROM %s.sqlite_master WHERE type = 'table' AND rootpage >"
-            + " 0";
+        "SELECT rowid, CAST(sql AS BLOB) FROM "
+            + schema
+            + ".sqlite_master WHERE type = 'table' AND rootpage > 0";
     try (Statement statement = connection.createStatement();
-        ResultSet tables = statement.executeQuery(select.formatted(schema))) {
+        ResultSet tables = statement.executeQuery(select)) {
       while (tables.next()) {
         String definition = new String(tables.getBytes(2), charset);
         StringBuilder changed = new StringBuilder();
