@@ -355,7 +355,7 @@ final class PlaygroundBrowserTest {
           }
           play("Play", "waiting");
 
-          assertThat(text(".play-news")).contains("Cut off: r1", "1 message waits.");
+          assertThat(text(".play-news")).contains("Cut off: r1", "At least one message waits.");
           assertThat(text(".play-counter")).isEqualTo("Step 5");
         });
   }

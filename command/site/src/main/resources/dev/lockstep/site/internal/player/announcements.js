@@ -68,8 +68,8 @@ class Story {
       return [];
     }
     const lead = links.cutOffNode ? `Cut off: ${links.cutOffNode} can reach no other node.` : `Cut: no message passes between ${[...links.cut].join(", or between ")}.`;
-    const held = new Set(steps.filter((step) => step.message && links.blocks(step) && [...plan.urgent, ...plan.background].includes(step.id)).map(({ message }) => textOf(message)));
-    const waiting = held.size > 0 && `${count(held.size, "message waits", "messages wait")}.`;
+    // The steps do not tell how many messages wait, because only the first message of an ordered channel has one.
+    const waiting = steps.some((step) => step.message && links.blocks(step) && [...plan.urgent, ...plan.background].includes(step.id)) && "At least one message waits.";
     const limit = this.about.guessesActors && "The spec declares no routes, so a message still arrives if the page cannot tell its link.";
     return [{ tone: "note", text: [lead, waiting, limit, this.about.play.assumes].filter(Boolean).join(" ") }];
   }
@@ -80,7 +80,7 @@ class Announcements extends Story {
     super(about, wording, links);
     this.current = h("ul", { class: "play-news" });
     this.clients = h("ol", { class: "play-clients", tabindex: 0 });
-    this.clientSection = h("section", {}, h("h3", {}, "What the clients saw"), this.clients);
+    this.clientSection = h("section", {}, h("h3", {}, "Requests and answers"), this.clients);
     this.element = h("div", { class: "play-story" + (about.play.rules ? " has-rules" : "") }, this.current, this.clientSection);
   }
 

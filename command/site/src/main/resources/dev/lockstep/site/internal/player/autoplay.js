@@ -27,6 +27,8 @@ class Autoplay extends Play {
   }
 
   switchOn(withRequest) {
+    // Play also tries a request of its own accord, and need not report if that fails.
+    this.isRequestOfReader = withRequest;
     if (!this.isOn) {
       this.player.screen.scrollIntoView({ block: "nearest" });
     }
@@ -39,7 +41,7 @@ class Autoplay extends Play {
     const { player } = this;
     const step = this.next();
     const notice = step?.status === "unstored" ? player.describeObstacle(step)
-      : !step && this.wantsRequest && this.request ? ["unsure", h("p", {}, "No request is possible in this state.")] : null;
+      : !step && this.wantsRequest && this.isRequestOfReader ? ["unsure", h("p", {}, "No request is possible in this state.")] : null;
     this.wantsRequest &&= Boolean(step);
     if (step?.status === "unstored") {
       this.pause();

@@ -278,10 +278,13 @@ class Player {
       isBlocked: (step) => this.map.blocks(step),
       isRepeated: (step) => Boolean(delivered.get(textOf(step.message))?.includes(step.actor)),
     });
+    const isSpent = (value) => controls.isSpent(value, delivered.has(textOf(value)));
+    // A message that waits behind others or at a cut link is not old, even if Play cannot deliver it yet.
+    const queued = new Set(game.moves[game.at].inFlight.filter(({ from, to, isOrdered }) => isOrdered || this.map.isCut(from, to)).map(({ value }) => textOf(value)));
     this.view.show(game.position.state, game.before, {
       actor: game.lastStep?.actor,
       received: game.lastStep?.message && !game.lastStep.fault ? [game.lastStep.message] : [],
-      isOld: (value) => (this.autoplay.isOn ? !controls.isAwaited(value) : controls.isSpent(value, delivered.has(textOf(value)))),
+      isOld: (value) => (this.autoplay.isOn ? !controls.isAwaited(value) && (!queued.has(textOf(value)) || isSpent(value)) : isSpent(value)),
       arrival: (value) => arrivals.get(textOf(value)) ?? 0,
       hasCrashed: (name) => this.hasCrashed(name),
       messagesIn: this.messages,
