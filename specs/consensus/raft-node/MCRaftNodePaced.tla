@@ -1,6 +1,6 @@
 -------------------------- MODULE MCRaftNodePaced ---------------------------
 (***************************************************************************)
-(* A walk (a random search) of RaftNode in which faults are rare.          *)
+(* Walks (random searches) of RaftNode in which faults are rare.           *)
 (***************************************************************************)
 EXTENDS MCRaftNodeHistory, MCRaftPaced
 
@@ -52,4 +52,42 @@ pacedVars == <<historyVars, untilFault>>
 PacedSpec ==
   /\ PacedInit /\ BeginPace
   /\ [][NodeOrLoss /\ AsksLeader /\ Paced(nodeVars, IsRare) /\ Remember]_pacedVars
+
+-----------------------------------------------------------------------------
+\* The first server leads term 1, and the second follows it.  The others, which
+\* must be a quorum, have elected the third in term 2, committed its first entry
+\* and crashed.  A random search almost never gets here from the initial state.
+DeposedInit ==
+  LET entries == [n \in 1..2 |-> [term |-> n, value |-> NoOp]]
+      BySide(old, new) == [i \in Server |-> IF i \in {First, Second} THEN old ELSE new]
+      All(value) == [i \in Server |-> value]
+      Match(i, j) == IF i = First /\ j # First THEN 1 ELSE 0
+  IN  /\ currentTerm = BySide(1, 2)
+      /\ votedFor = BySide(First, Third)
+      /\ log = BySide(<<entries[1]>>, entries)
+      /\ snapshot = All(S!NothingCompacted)
+      /\ role = [BySide("follower", "crashed") EXCEPT ![First] = "leader"]
+      /\ votesGranted = All({})
+      /\ commitIndex = BySide(1, 0)
+      /\ nextIndex = [i \in Server |-> [j \in Server |-> Match(i, j) + 1]]
+      /\ matchIndex = [i \in Server |-> [j \in Server |-> Match(i, j)]]
+      /\ msgs = {}
+      /\ heard = All(FALSE)
+      /\ preVotes = All({})
+      /\ contacts = [All({}) EXCEPT ![First] = Server]
+      /\ I!NoReads
+      /\ transferTo = All(Nobody)
+      /\ unsynced = All(0)
+      /\ bound = All(NoBound)
+      /\ followerReads = All({})
+      /\ readRequests = All({})
+      /\ chosen = [n \in 1..2 |-> [entry |-> entries[n], term |-> n]]
+      /\ floor = All(<<>>)
+
+\* The first server never learns that it is deposed, and does not step down.
+StaysDeposed == Leader(First)' /\ \A i \in Server \ {First, Second} : ~ Up(i)'
+
+DeposedSpec ==
+  /\ DeposedInit /\ BeginPace
+  /\ [][NodeNext /\ StaysDeposed /\ AsksLeader /\ Paced(nodeVars, IsRare) /\ Remember]_pacedVars
 =============================================================================

@@ -14,6 +14,16 @@ MayReclaimIfAsked == Reclaims
 TxnSymmetry == Permutations(Txn)
 Symmetry    == TxnSymmetry \cup Permutations(Key)
 
+\* Keeps one transaction open until all have begun, and lets the others write
+\* and commit, at most two at a time. Otherwise, a random search would begin
+\* most transactions at once, and few of them would commit a write.
+LongReader ==
+  LET reader == CHOOSE t \in Txn : TRUE
+  IN  /\ (\E t \in Txn : status[t] = "idle") => reader \in Open'
+      /\ Cardinality(Open') <= 3
+      /\ \A t \in (Open \ Open') \ {reader} :
+           writes[t] # {} /\ (IsFirst(t) => t \in Committed')
+
 -----------------------------------------------------------------------------
 (* Limits: properties that the protocol does not guarantee.                *)
 
