@@ -92,6 +92,9 @@ LossyLost    == {To("Prepare", "r3")}
 LossyLosable == {[type |-> "Reply"], To("Prepare", "r2"), From("PrepareOk", "r2"), To("Request", "r1"),
                  [type |-> "NewState"]}
 
+\* r1 may learn of a new view only from a Prepare or a Commit.
+UnawareLosable == {To("StartViewChange", "r1"), [type |-> "StartView"]}
+
 \* r1 has appended a request to its log and sent the Prepare.
 OrderedRun == <<From("Request", "c1"), Orders(0, 1)>>
 
