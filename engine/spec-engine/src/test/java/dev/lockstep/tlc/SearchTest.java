@@ -195,11 +195,14 @@ class SearchTest {
   }
 
   @Test
-  void a_simulation_never_holds_and_says_what_it_does_not_check() throws Exception {
-    SearchResult found = simulate(grid("SPECIFICATION Fair PROPERTY Settles"), 1, 2);
+  void a_simulation_finds_a_false_temporal_property_and_never_holds() throws Exception {
+    SearchResult wrong = simulate(grid("SPECIFICATION Fair PROPERTY Settles"), 1, 2);
+    SearchResult found = simulate(grid("SPECIFICATION Fair PROPERTY Returns"), 1, 2);
 
+    assertThat(wrong.result().verdict()).isEqualTo(Verdict.VIOLATED);
+    assertThat(wrong.result().loopsBackTo()).isPresent();
     assertThat(found.result().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-    assertThat(found.result().warnings()).singleElement().asString().contains("Settles");
+    assertThat(found.result().warnings()).isEmpty();
     assertThat(found.result().depth()).isEqualTo(20);
     assertThat(found.actions()).hasSize(3).allMatch(ActionCount::happened);
   }

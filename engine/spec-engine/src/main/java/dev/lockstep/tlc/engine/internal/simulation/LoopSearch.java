@@ -68,7 +68,7 @@ final class LoopSearch {
   private static final int FIRST_STEPS = 256;
 
   /** The processor time for the successors of one state, which usually take microseconds. */
-  private static final Duration MAX_STATE_TIME = Duration.ofMillis(200);
+  private static final long MAX_STATE_NANOS = 200_000_000;
 
   private record CompiledLabels(CompiledTemporalFormula temporal, EvaluatorSession session)
       implements TemporalLabels<Value[]> {
@@ -246,13 +246,13 @@ final class LoopSearch {
     ThreadMXBean clock = ManagementFactory.getThreadMXBean();
     // The first attempt may have spent its time on loading and compiling code.
     for (int attempt = 0; attempt < 2; attempt++) {
-      long end = clock.getCurrentThreadCpuTime() + MAX_STATE_TIME.toNanos();
+      long end = clock.getCurrentThreadCpuTime() + MAX_STATE_NANOS;
       BooleanSupplier mayEnd =
           () ->
               clock.getCurrentThreadCpuTime() > end
                   && (compiled == null || !compiled.program().isTranslating());
       Optional<Optional<Successors<S>>> found =
-          TimeLimit.attempt(MAX_STATE_TIME, mayEnd, successors::get);
+          TimeLimit.attempt(Duration.ofNanos(MAX_STATE_NANOS), mayEnd, successors::get);
       if (found.isPresent()) {
         return found.get();
       }
