@@ -322,7 +322,7 @@ class ArchitectureTest {
     "exhaustive,  operators loading interpreted checking compiler temporal behaviours reduction"
         + " recording symmetry",
     "simulation,  operators loading interpreted checking compiler temporal compiled behaviours"
-        + " recording",
+        + " recording syntax",
     "distributed, loading interpreted checking compiler compiled behaviours reduction exhaustive"
         + " symmetry"
   })
