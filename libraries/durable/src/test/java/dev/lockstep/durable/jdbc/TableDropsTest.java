@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -70,31 +71,41 @@ class TableDropsTest {
   }
 
   private static String rebuild(Connection connection, String way) throws SQLException {
+    int changes = send(connection, REBUILD, way);
+    if (way.equals("script")) {
+      assertThat(changes).isEqualTo(2);
+    }
+    return way;
+  }
+
+  /** Runs statements in one of JDBC's ways. For a script, returns the number of changed rows. */
+  static int send(Connection connection, List<String> statements, String way) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       switch (way) {
-        case "script" ->
-            assertThat(statement.executeUpdate(String.join(";", REBUILD))).isEqualTo(2);
+        case "script" -> {
+          return statement.executeUpdate(String.join(";", statements));
+        }
         case "batch" -> {
-          for (String each : REBUILD) {
+          for (String each : statements) {
             statement.addBatch(each);
           }
-          assertThat(statement.executeBatch()).hasSize(REBUILD.size());
+          assertThat(statement.executeBatch()).hasSameSizeAs(statements);
         }
         case "prepared" -> {
-          for (String each : REBUILD) {
+          for (String each : statements) {
             try (PreparedStatement prepared = connection.prepareStatement(each)) {
               prepared.executeUpdate();
             }
           }
         }
         default -> {
-          for (String each : REBUILD) {
+          for (String each : statements) {
             statement.execute(each);
           }
         }
       }
     }
-    return way;
+    return 0;
   }
 
   private void assertBookingIsIntact() throws SQLException {
@@ -185,9 +196,11 @@ class TableDropsTest {
   @Test
   void a_drop_beside_an_open_query_changes_nothing() throws SQLException {
     try (Statement reader = connection.createStatement()) {
-      assertThat(reader.executeQuery("SELECT * FROM account").next()).isTrue();
+      ResultSet rows = reader.executeQuery("SELECT * FROM account");
+      assertThat(rows.next()).isTrue();
 
       assertThatThrownBy(() -> sql.execute("DROP TABLE account")).hasMessageContaining("locked");
+      assertThat(rows.next()).isTrue();
     }
     assertBookingIsIntact();
   }

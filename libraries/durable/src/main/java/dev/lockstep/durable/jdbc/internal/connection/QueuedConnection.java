@@ -8,6 +8,7 @@ import java.sql.BatchUpdateException;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
@@ -30,15 +31,14 @@ import org.sqlite.jdbc4.JDBC4Statement;
 
 /**
  * A connection of {@code Durable.sqlite}. Its statements wait in the {@link WriterQueue}, obey time
- * limits, and {@linkplain TableDrops drop tables} without changing others. It extends the driver's
- * class, because functions such as {@code Function.create} accept no wrapper. This class is as
- * thread-safe as the driver's.
+ * limits, and can run without {@link ForeignKeys}. It extends the driver's class, because functions
+ * such as {@code Function.create} accept no wrapper. This class is as thread-safe as the driver's.
  *
  * <p>Statements wait in a busy handler. That runs below native code, where a virtual thread cannot
  * leave its carrier, so a virtual thread waits outside and repeats its statement. If it cannot
  * repeat the statement, it hands it to a platform thread.
  */
-class QueuedConnection extends JDBC4Connection {
+class QueuedConnection extends JDBC4Connection implements ForeignKeys.Owner {
 
   private static final Executor PLATFORM_THREADS =
       new ThreadPoolExecutor(
@@ -64,6 +64,8 @@ class QueuedConnection extends JDBC4Connection {
    */
   private final @Nullable WriterQueue queue;
 
+  private @Nullable ForeignKeys keys;
+
   /** Whether no statement has run since the last write, so the connection cannot hold the lock. */
   private volatile boolean isUnlocked = true;
 
@@ -74,10 +76,9 @@ class QueuedConnection extends JDBC4Connection {
       throws SQLException {
     super(url, url.substring("jdbc:sqlite:".length()), settings);
     this.queue = queue;
-    if (queue == null) {
-      return;
+    if (queue != null) {
+      BusyHandler.setHandler(this, new Handler());
     }
-    BusyHandler.setHandler(this, new Handler());
     addCommitListener(
         new SQLiteCommitListener() {
           @Override
@@ -89,8 +90,22 @@ class QueuedConnection extends JDBC4Connection {
           public void onRollback() {
             isAborted = false;
             isUnlocked = true;
+            foreignKeys().onRollback();
           }
         });
+  }
+
+  @Override
+  public final ForeignKeys foreignKeys() {
+    // The driver's constructor runs statements before any field is initialised.
+    if (keys == null) {
+      keys = new ForeignKeys(this);
+    }
+    return keys;
+  }
+
+  private boolean needsCare(String sql) {
+    return !foreignKeys().isIdle() || ForeignKeys.mayConcern(sql);
   }
 
   /** Called before a statement is created, also by the driver's constructor. */
@@ -110,14 +125,13 @@ class QueuedConnection extends JDBC4Connection {
 
       @Override
       protected <T> T withConnectionTimeout(SQLCallable<T> work) throws SQLException {
-        return TableDrops.run(
-            QueuedConnection.this, sql, getQueryTimeout(), () -> run(this, sql, work::call));
+        return foreignKeys().run(sql, getQueryTimeout(), () -> run(this, sql, work::call));
       }
 
       @Override
       public long executeLargeUpdate(String script) throws SQLException {
         long changes = 0;
-        for (String part : TableDrops.split(script)) {
+        for (String part : needsCare(script) ? SqliteText.split(script) : List.of(script)) {
           changes += super.executeLargeUpdate(part);
         }
         return changes;
@@ -132,7 +146,7 @@ class QueuedConnection extends JDBC4Connection {
       public long[] executeLargeBatch() throws SQLException {
         List<String> entries =
             IntStream.range(0, batchPos).mapToObj(i -> (String) batch[i]).toList();
-        if (entries.stream().noneMatch(TableDrops::mayOccurIn)) {
+        if (entries.stream().noneMatch(QueuedConnection.this::needsCare)) {
           return runBatch();
         }
         clearBatch();
@@ -140,11 +154,7 @@ class QueuedConnection extends JDBC4Connection {
         for (int i = 0; i < changes.length; i++) {
           try {
             changes[i] =
-                TableDrops.run(
-                    QueuedConnection.this,
-                    entries.get(i),
-                    getQueryTimeout(),
-                    single(entries.get(i)));
+                foreignKeys().run(entries.get(i), getQueryTimeout(), single(entries.get(i)));
           } catch (BatchUpdateException e) {
             int[] counts = Arrays.stream(changes).mapToInt(count -> (int) count).toArray();
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
@@ -174,19 +184,19 @@ class QueuedConnection extends JDBC4Connection {
     checkOpen();
     beforeStatement();
     checkCursor(type, concurrency, holdability);
-    // With foreign keys, a drop may not even compile if one of their tables is gone.
-    return TableDrops.run(this, sql, 0, () -> compile(sql));
+    // With foreign keys, a statement may not even compile if one of their tables is gone.
+    return foreignKeys().run(sql, 0, () -> compile(sql));
   }
 
   private PreparedStatement compile(String sql) throws SQLException {
-    boolean mayDrop = TableDrops.mayOccurIn(sql);
+    boolean mayConcernKeys = ForeignKeys.mayConcern(sql);
     return new JDBC4PreparedStatement(this, sql) {
       @Override
       protected <T> T withConnectionTimeout(SQLCallable<T> work) throws SQLException {
         SqliteSession.Work<T> queued =
             () -> run(this, batchQueryCount == 0 ? sql : null, work::call);
-        return mayDrop
-            ? TableDrops.run(QueuedConnection.this, sql, getQueryTimeout(), queued)
+        return mayConcernKeys || !foreignKeys().isIdle()
+            ? foreignKeys().run(sql, getQueryTimeout(), queued)
             : queued.run();
       }
 
@@ -221,6 +231,7 @@ class QueuedConnection extends JDBC4Connection {
   @Override
   public void commit() throws SQLException {
     checkNotAborted();
+    foreignKeys().show();
     super.commit();
     if (queue != null) {
       queue.wakeFirst();
@@ -231,8 +242,21 @@ class QueuedConnection extends JDBC4Connection {
   public void setAutoCommit(boolean autoCommit) throws SQLException {
     if (autoCommit) {
       checkNotAborted();
+      foreignKeys().show();
     }
     super.setAutoCommit(autoCommit);
+  }
+
+  @Override
+  public void releaseSavepoint(Savepoint savepoint) throws SQLException {
+    foreignKeys().show();
+    super.releaseSavepoint(savepoint);
+  }
+
+  @Override
+  public void rollback(Savepoint savepoint) throws SQLException {
+    super.rollback(savepoint);
+    foreignKeys().onRollback();
   }
 
   @Override
