@@ -8,6 +8,7 @@ import dev.lockstep.value.TlaValue.RecordOf;
 import dev.lockstep.value.TlaValue.SequenceOf;
 import dev.lockstep.value.TlaValue.SetOf;
 import dev.lockstep.value.TlaValue.Str;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.SortedMap;
@@ -38,8 +39,10 @@ final class TlaOrder {
           compareAll(set.elements().iterator(), ((SetOf) right).elements().iterator());
       case SequenceOf sequence ->
           compareAll(sequence.elements().iterator(), ((SequenceOf) right).elements().iterator());
-      case RecordOf record -> compareFields(record, (RecordOf) right);
-      case FunctionOf function -> compareMappings(function, (FunctionOf) right);
+      case RecordOf record ->
+          compareEntries(record.fields(), ((RecordOf) right).fields(), String::compareTo);
+      case FunctionOf function ->
+          compareEntries(function.mappings(), ((FunctionOf) right).mappings(), TlaOrder::compare);
     };
   }
 
@@ -81,31 +84,16 @@ final class TlaOrder {
     return Boolean.compare(left.hasNext(), right.hasNext());
   }
 
-  private static int compareFields(RecordOf left, RecordOf right) {
-    Iterator<Map.Entry<String, TlaValue>> others = right.fields().entrySet().iterator();
-    for (Map.Entry<String, TlaValue> field : left.fields().entrySet()) {
+  private static <K> int compareEntries(
+      Map<K, TlaValue> left, Map<K, TlaValue> right, Comparator<K> keyOrder) {
+    Iterator<Map.Entry<K, TlaValue>> others = right.entrySet().iterator();
+    for (Map.Entry<K, TlaValue> entry : left.entrySet()) {
       if (!others.hasNext()) {
         return 1;
       }
-      Map.Entry<String, TlaValue> other = others.next();
-      int byName = field.getKey().compareTo(other.getKey());
-      int result = byName != 0 ? byName : compare(field.getValue(), other.getValue());
-      if (result != 0) {
-        return result;
-      }
-    }
-    return others.hasNext() ? -1 : 0;
-  }
-
-  private static int compareMappings(FunctionOf left, FunctionOf right) {
-    Iterator<Map.Entry<TlaValue, TlaValue>> others = right.mappings().entrySet().iterator();
-    for (Map.Entry<TlaValue, TlaValue> mapping : left.mappings().entrySet()) {
-      if (!others.hasNext()) {
-        return 1;
-      }
-      Map.Entry<TlaValue, TlaValue> other = others.next();
-      int byKey = compare(mapping.getKey(), other.getKey());
-      int result = byKey != 0 ? byKey : compare(mapping.getValue(), other.getValue());
+      Map.Entry<K, TlaValue> other = others.next();
+      int byKey = keyOrder.compare(entry.getKey(), other.getKey());
+      int result = byKey != 0 ? byKey : compare(entry.getValue(), other.getValue());
       if (result != 0) {
         return result;
       }

@@ -1,7 +1,7 @@
 package dev.lockstep.api;
 
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.driver.internal.binding.ActionTree;
-import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -41,7 +41,7 @@ final class ActionSignature {
     List<String> returnedChoices = without(outputs, parameters);
     require(action.choices().containsAll(returnedChoices), "it returns " + outputs);
     List<String> inputs = without(parameters, outputs);
-    String arity = "it has " + Texts.count(names.size(), "parameter");
+    String arity = "it has " + TextFormats.count(names.size(), "parameter");
     require(inputs.size() <= names.size() && (outputs.isEmpty() || !isVoid), arity);
     choices.addAll(
         listed.isEmpty()

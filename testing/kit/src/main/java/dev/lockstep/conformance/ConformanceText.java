@@ -2,6 +2,7 @@ package dev.lockstep.conformance;
 
 import static dev.lockstep.kit.internal.Texts.format;
 
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.conformance.ComparisonReport.LatitudeUse;
 import dev.lockstep.diagram.ChangeTable;
 import dev.lockstep.diagram.StepNames;
@@ -66,7 +67,7 @@ public final class ConformanceText {
             "%.1f s, %,d edges a second with %s, depth %d",
             comparison.elapsed().toMillis() / 1000.0,
             comparison.edgesPerSecond(),
-            Texts.count(comparison.threads(), "thread"),
+            TextFormats.count(comparison.threads(), "thread"),
             comparison.depth());
     return comparison.worlds() < MIN_WORLDS_FOR_MEMORY
         ? speed

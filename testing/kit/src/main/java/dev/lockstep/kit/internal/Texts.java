@@ -28,11 +28,6 @@ public final class Texts {
     return String.format(Locale.ROOT, format, arguments);
   }
 
-  /** Returns a number with a noun whose plural ends in s: {@code 1 path}, {@code 2,000 paths}. */
-  public static String count(long number, String noun) {
-    return format("%,d %s%s", number, noun, number == 1 ? "" : "s");
-  }
-
   /** Returns {@code text}, which must not be empty, with its first letter in upper case. */
   public static String capitalize(String text) {
     return Character.toUpperCase(text.charAt(0)) + text.substring(1);

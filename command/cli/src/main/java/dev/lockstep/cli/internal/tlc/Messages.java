@@ -130,16 +130,6 @@ final class Messages {
     return time.toMinutes() > 0 ? twoDigits(time.toMinutesPart()) + "min " + seconds : seconds;
   }
 
-  /** Returns a number with commas between groups of three digits. */
-  static String grouped(long number) {
-    // String.format would load the data of locales, which a short check would notice.
-    StringBuilder digits = new StringBuilder(Long.toString(number));
-    for (int comma = digits.length() - 3; comma > (number < 0 ? 1 : 0); comma -= 3) {
-      digits.insert(comma, ',');
-    }
-    return digits.toString();
-  }
-
   private static String twoDigits(int number) {
     return number < 10 ? "0" + number : String.valueOf(number);
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.tlc;
 
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.ModelChecker.Progress;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.settings.TlcCoverage;
@@ -105,21 +106,21 @@ final class Statistics {
     messages.information(
         Code.PROGRESS,
         start
-            + Messages.grouped(now.generated())
+            + TextFormats.number(now.generated())
             + " states generated ("
             + rate(now.generated() - before.generated(), minutes)
             + " s/min), "
-            + Messages.grouped(now.distinct())
+            + TextFormats.number(now.distinct())
             + " distinct states found ("
             + rate(now.distinct() - before.distinct(), minutes)
             + " ds/min), "
-            + Messages.grouped(now.queued())
+            + TextFormats.number(now.queued())
             + " states left on queue.");
   }
 
   private static String rate(long increase, double minutes) {
     // The counts start again after a fallback.
-    return Messages.grouped((long) (Math.max(0, increase) / minutes));
+    return TextFormats.number((long) (Math.max(0, increase) / minutes));
   }
 
   /** Prints that the search has ended without an error. */

@@ -2,6 +2,7 @@ package dev.lockstep.cli.internal.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.common.internal.text.TextFormats;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;
@@ -23,7 +24,7 @@ class NumberFormatsTest {
   @Test
   void commas_separate_the_thousands() {
     for (long number : new long[] {0, 999, 1000, 999_999, 1_000_000, -999, -1000, Long.MAX_VALUE}) {
-      assertThat(Messages.grouped(number)).isEqualTo(String.format(Locale.ROOT, "%,d", number));
+      assertThat(TextFormats.number(number)).isEqualTo(String.format(Locale.ROOT, "%,d", number));
     }
   }
 }

@@ -1,10 +1,10 @@
 package dev.lockstep.evaluator.internal.store;
 
+import dev.lockstep.common.internal.LruMap;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,13 +31,7 @@ public final class StateList implements AutoCloseable {
     this.codec = new BlockCodec(variables, new AtomTable());
     this.file = new ScratchFile(folder);
     this.tail = new Value[BLOCK_STATES * variables];
-    this.cache =
-        new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true) {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<Integer, StateBlock> eldest) {
-            return size() > cachedBlocks;
-          }
-        };
+    this.cache = new LruMap<>(cachedBlocks);
   }
 
   public void add(Value[] state) {

@@ -58,7 +58,8 @@ final class ModelBuilder {
         actionConstraints,
         view,
         permutations,
-        checksDeadlock);
+        checksDeadlock,
+        /* steps= */ null);
   }
 
   private static Value sequence(List<Value> states) {

@@ -175,7 +175,7 @@ public final class AxiomSchemas {
     return new Expr(Op.SCHEMA, "remainder", Sort.INT, List.of(a, divisor));
   }
 
-  private static Expr ofSet(String name, Sort sort, List<Expr> operands) {
+  static Expr ofSet(String name, Sort sort, List<Expr> operands) {
     return new Expr(Op.SCHEMA, name + "." + operands.getLast().sort().name(), sort, operands);
   }
 

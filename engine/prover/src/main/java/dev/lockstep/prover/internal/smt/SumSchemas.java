@@ -1,7 +1,6 @@
 package dev.lockstep.prover.internal.smt;
 
 import dev.lockstep.prover.internal.smt.AxiomSchemas.Strength;
-import dev.lockstep.prover.internal.smt.Expr.Op;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,19 +63,15 @@ public final class SumSchemas {
   public static Expr weight(List<Expr> components, Expr weighting) {
     List<Expr> operands = new ArrayList<>(components);
     operands.add(weighting);
-    return apply("weight", Sort.INT, operands);
+    return AxiomSchemas.ofSet("weight", Sort.INT, operands);
   }
 
   public static Expr total(Expr weighting) {
-    return apply("total", Sort.INT, List.of(weighting));
+    return AxiomSchemas.ofSet("total", Sort.INT, List.of(weighting));
   }
 
   public static Expr summable(Expr weighting) {
-    return apply("summable", Sort.BOOL, List.of(weighting));
-  }
-
-  private static Expr apply(String name, Sort sort, List<Expr> operands) {
-    return new Expr(Op.SCHEMA, name + "." + operands.getLast().sort().name(), sort, operands);
+    return AxiomSchemas.ofSet("summable", Sort.BOOL, List.of(weighting));
   }
 
   static boolean isWeighting(Sort sort) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tlc2.tool.BuiltInOPs;
@@ -34,6 +35,15 @@ public final class TlcNodes {
   /** Returns whether a node is a disjunction, written as a list or with the infix operator. */
   public static boolean isDisjunction(OpApplNode node) {
     return opcode(node) == ToolGlobals.OPCODE_dl || opcode(node) == ToolGlobals.OPCODE_lor;
+  }
+
+  /** Returns the applied definition, or null if the operator is built in or has no body. */
+  public static @Nullable OpDefNode definition(Tool tool, OpApplNode application, Context context) {
+    return tool.lookup(application.getOperator(), context, false) instanceof OpDefNode definition
+            && definition.getBody() != null
+            && BuiltInOPs.getOpCode(definition.getName()) == 0
+        ? definition
+        : null;
   }
 
   /** Returns the children of a node, without the nulls that TLC has for absent ones. */

@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.patch;
 
 import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.lang.reflect.Method;
@@ -17,7 +18,6 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SubstInNode;
 import tlc2.output.EC;
 import tlc2.tool.Action;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.Specs;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.SpecProcessor;
@@ -137,7 +137,8 @@ final class NestedSpec {
       return List.of(new ContextualFormula(argument.expr, argument.con));
     }
     if (conjunct instanceof SubstInNode
-        || (conjunct instanceof OpApplNode use && (use.getArgs().length == 0 || isConjunction(use)))
+        || (conjunct instanceof OpApplNode use
+            && (use.getArgs().length == 0 || TlcNodes.isConjunction(use)))
         || !(hasSteps(new ContextualFormula(conjunct, context), new HashSet<>())
             || (findsInvariants && hasInvariant(new ContextualFormula(conjunct, context), 0)))) {
       return null;
@@ -237,13 +238,5 @@ final class NestedSpec {
 
   private Object lookup(OpApplNode use, Context context) {
     return tool.lookup(use.getOperator(), context, false);
-  }
-
-  private static boolean isConjunction(OpApplNode use) {
-    return opcode(use) == ToolGlobals.OPCODE_cl || opcode(use) == ToolGlobals.OPCODE_land;
-  }
-
-  private static int opcode(OpApplNode use) {
-    return BuiltInOPs.getOpCode(use.getOperator().getName());
   }
 }

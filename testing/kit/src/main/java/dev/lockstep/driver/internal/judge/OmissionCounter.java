@@ -1,6 +1,6 @@
 package dev.lockstep.driver.internal.judge;
 
-import static dev.lockstep.kit.internal.Texts.count;
+import static dev.lockstep.common.internal.text.TextFormats.count;
 
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.trace.LoggedValue;

@@ -1,5 +1,6 @@
 package dev.lockstep.driver.internal.judge;
 
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.Finding.Kind;
@@ -339,7 +340,7 @@ public final class TrialWalk {
                 + " refuse the step instead of setting onlyIfAllowed, or show more variables")
             .formatted(
                 problem,
-                exchanges.isEmpty() ? "the start" : Texts.count(exchanges.size(), "step")));
+                exchanges.isEmpty() ? "the start" : TextFormats.count(exchanges.size(), "step")));
   }
 
   private Exchange read(ActionCall asked, ActionRules rules, Answer answer) throws SpecException {
@@ -563,7 +564,9 @@ public final class TrialWalk {
             finding.kind().sentence(),
             finding
                 .action()
-                .map(call -> ", at " + call + " after " + Texts.count(exchanges.size(), "step"))
+                .map(
+                    call ->
+                        ", at " + call + " after " + TextFormats.count(exchanges.size(), "step"))
                 .orElse(""),
             context.widestScope().maxStates()));
   }

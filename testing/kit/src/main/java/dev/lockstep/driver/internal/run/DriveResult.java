@@ -6,6 +6,7 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Outcome;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.WarningPrinter;
@@ -106,13 +107,13 @@ public record DriveResult(
 
   private List<String> walkFacts(int columns) {
     List<String> lines = new ArrayList<>();
-    String steps = Texts.count(summary.steps, "step");
+    String steps = TextFormats.count(summary.steps, "step");
     lines.add(
         plan.orElseThrow() instanceof WalkPlan.Script
             ? steps + " replayed"
             : steps
                 + " on "
-                + Texts.count(summary.paths, "random walk")
+                + TextFormats.count(summary.paths, "random walk")
                 + " (seed "
                 + summary.otherWays.seed()
                 + ")");
@@ -121,7 +122,7 @@ public record DriveResult(
       lines.addAll(FindingText.lines(summary.finding().get(), columns, model));
       if (lines.size() > 3 * KEPT_LINES) {
         List<String> middle = lines.subList(KEPT_LINES, lines.size() - KEPT_LINES);
-        String gap = "  … " + Texts.count(middle.size(), "more line");
+        String gap = "  … " + TextFormats.count(middle.size(), "more line");
         middle.clear();
         middle.add(gap);
       }
@@ -130,13 +131,15 @@ public record DriveResult(
     summary.exhausted.ifPresent(budget -> lines.add("not finished: " + budget));
     lines.add("code and spec agree on these steps; other runs were not tested");
     summary.actions.forEach(
-        (action, count) -> lines.add("  " + action + ": " + Texts.count(count.taken(), "step")));
+        (action, count) ->
+            lines.add("  " + action + ": " + TextFormats.count(count.taken(), "step")));
     lines.add(
         Texts.format(
             "%,d steps that the spec forbids tried, %,d of them not applicable: none taken",
             summary.forbiddenTried, summary.notApplicable));
     if (summary.beyondTried > 0) {
-      lines.add(Texts.count(summary.beyondTried, "step") + " taken beyond the bounds of the model");
+      lines.add(
+          TextFormats.count(summary.beyondTried, "step") + " taken beyond the bounds of the model");
     }
     summary
         .freedom

@@ -2,7 +2,7 @@ package dev.lockstep.driver.internal.summary;
 
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
-import dev.lockstep.kit.internal.Texts;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public final class DriveWarnings {
               "the adapter does not support %s, so %s of the model went unchecked"
                   .formatted(
                       String.join(", ", summary.unsupported.keySet()),
-                      Texts.count(summary.notSupported, "step"))));
+                      TextFormats.count(summary.notSupported, "step"))));
     }
     List<String> impossible =
         summary.actions.entrySet().stream()
@@ -115,7 +115,7 @@ public final class DriveWarnings {
             warnings.add(
                 ResultCode.REFUSED_STEP.with(
                     "%s was refused %s where the spec allows it, so these steps were not checked"
-                        .formatted(action, Texts.count(times, "time")))));
+                        .formatted(action, TextFormats.count(times, "time")))));
     return warnings;
   }
 

@@ -2,12 +2,12 @@ package dev.lockstep.driver.internal.summary;
 
 import static dev.lockstep.kit.internal.Texts.format;
 
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.StepNames;
 import dev.lockstep.driver.Finding;
 import dev.lockstep.driver.FindingText;
 import dev.lockstep.driver.TrialReport.Coverage;
 import dev.lockstep.driver.TrialReport.NotTaken;
-import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.ActionCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class SummaryText {
             summary.allStates,
             summary.edges,
             summary.allEdges,
-            Texts.count(summary.paths, "path")));
+            TextFormats.count(summary.paths, "path")));
     if (summary.finding().isPresent()) {
       lines.addAll(findings(summary, width, names));
       return lines;
@@ -211,7 +211,7 @@ public final class SummaryText {
     if (summary.unusedStarts > 0) {
       lines.add(
           "the code chooses its start, so the totals leave out what only "
-              + Texts.count(summary.unusedStarts, "other initial state")
+              + TextFormats.count(summary.unusedStarts, "other initial state")
               + " would reach");
     }
     return lines;

@@ -1,6 +1,7 @@
 package dev.lockstep.driver.internal.walk;
 
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.Changes;
 import dev.lockstep.driver.DriverException;
 import dev.lockstep.driver.Rerun.Audience;
@@ -12,7 +13,6 @@ import dev.lockstep.driver.internal.judge.TrialRules;
 import dev.lockstep.driver.internal.judge.TrialWalk;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.kit.internal.LoggedCalls;
-import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.paths.BoundedModel;
 import dev.lockstep.paths.Explorer;
 import dev.lockstep.paths.StateGraph;
@@ -82,7 +82,7 @@ public final class ScenarioTrial {
                 ("%s of the scenario could not be replayed, because step %d leaves the bounds of"
                         + " the model or uses a declared freedom")
                     .formatted(
-                        Texts.count((long) scenario.events().size() - replayed, "later step"),
+                        TextFormats.count((long) scenario.events().size() - replayed, "later step"),
                         replayed)));
       }
     } catch (FindingException e) {

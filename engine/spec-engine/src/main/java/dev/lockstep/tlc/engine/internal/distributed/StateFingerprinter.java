@@ -64,7 +64,8 @@ final class StateFingerprinter {
         /* actionConstraints= */ List.of(),
         view == null ? null : terms.foreign(viewOfState, slots),
         ModelTranslation.permutations(spec, values),
-        /* checksDeadlock= */ false);
+        /* checksDeadlock= */ false,
+        /* steps= */ null);
   }
 
   /** Returns a state with its fingerprint, in a form that every worker of the check can read. */

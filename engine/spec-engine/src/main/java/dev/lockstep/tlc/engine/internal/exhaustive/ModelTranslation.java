@@ -42,7 +42,8 @@ public final class ModelTranslation {
         translator.expressions(List.of(tool.getActionConstraints()), NameScope.EMPTY),
         view == null ? null : translator.expression(view, NameScope.EMPTY),
         permutations(spec, translator.values()),
-        tool.getModelConfig().getCheckDeadlock());
+        tool.getModelConfig().getCheckDeadlock(),
+        /* steps= */ null);
   }
 
   private static List<Term> properties(Action[] properties, TermCompiler translator) {

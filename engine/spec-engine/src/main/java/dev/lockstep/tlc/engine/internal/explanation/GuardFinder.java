@@ -30,7 +30,6 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SubstInNode;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.EvalControl;
 import tlc2.tool.IContextEnumerator;
 import tlc2.tool.TLCState;
@@ -300,7 +299,7 @@ public final class GuardFinder {
    * Expands an action, or a predicate that is a conjunction and that the model does not replace.
    */
   private @Nullable Part body(OpApplNode call, boolean isAction, Context context, int depth) {
-    OpDefNode definition = definitionOf(call, context);
+    OpDefNode definition = TlcNodes.definition(tool, call, context);
     if (definition == null) {
       return null;
     }
@@ -373,19 +372,11 @@ public final class GuardFinder {
     return part.equals(NO_GUARD) ? NO_GUARD : new Inside(binder, part);
   }
 
-  private @Nullable OpDefNode definitionOf(OpApplNode application, Context context) {
-    return tool.lookup(application.getOperator(), context, false) instanceof OpDefNode definition
-            && definition.getBody() != null
-            && BuiltInOPs.getOpCode(definition.getName()) == 0
-        ? definition
-        : null;
-  }
-
   /** Returns the name of the definition that replaces a formula's operator, or an empty string. */
   private String replacement(SemanticNode formula, Context context) {
     if (formula instanceof OpApplNode application
         && application.getOperator() instanceof OpDefNode written) {
-      OpDefNode used = definitionOf(application, context);
+      OpDefNode used = TlcNodes.definition(tool, application, context);
       if (used != null && !used.getName().equals(written.getName())) {
         return used.getName().toString();
       }

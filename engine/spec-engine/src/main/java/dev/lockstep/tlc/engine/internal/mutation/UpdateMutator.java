@@ -26,7 +26,6 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.st.Location;
 import tlc2.tool.Action;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
@@ -96,7 +95,7 @@ final class UpdateMutator {
           initial.put(variable, arguments[1]);
         }
       } else if (TlcNodes.opcode(application) == 0 && arguments.length == 0) {
-        OpDefNode definition = definition(application);
+        OpDefNode definition = TlcNodes.definition(tool, application, Context.Empty);
         if (definition != null) {
           collectInitialValues(definition.getBody());
         }
@@ -161,7 +160,7 @@ final class UpdateMutator {
     return switch (TlcNodes.opcode(application)) {
       case ToolGlobals.OPCODE_unchanged -> variables(application.getArgs()[0], kept);
       case 0 -> {
-        OpDefNode definition = definition(application);
+        OpDefNode definition = TlcNodes.definition(tool, application, Context.Empty);
         if (definition == null) {
           yield application.getLevel() <= LevelConstants.VariableLevel;
         }
@@ -198,7 +197,7 @@ final class UpdateMutator {
       }
       return known;
     }
-    OpDefNode definition = definition(application);
+    OpDefNode definition = TlcNodes.definition(tool, application, Context.Empty);
     return definition != null
         && definition.getArity() == 0
         && variables(definition.getBody(), variables);
@@ -327,7 +326,7 @@ final class UpdateMutator {
           : Optional.empty();
     }
     if (node instanceof OpApplNode application && TlcNodes.opcode(application) == 0) {
-      OpDefNode definition = definition(application);
+      OpDefNode definition = TlcNodes.definition(tool, application, Context.Empty);
       if (definition != null) {
         Map<String, String> arguments = new LinkedHashMap<>();
         for (int i = 0; i < application.getArgs().length; i++) {
@@ -359,15 +358,6 @@ final class UpdateMutator {
             && application.getOperator() instanceof OpDeclNode declared
             && declared.getKind() == tla2sany.semantic.ASTConstants.VariableDeclKind
         ? declared.getName().toString()
-        : null;
-  }
-
-  private @Nullable OpDefNode definition(OpApplNode application) {
-    return tool.lookup(application.getOperator(), Context.Empty, false)
-                instanceof OpDefNode definition
-            && definition.getBody() != null
-            && BuiltInOPs.getOpCode(definition.getName()) == 0
-        ? definition
         : null;
   }
 }

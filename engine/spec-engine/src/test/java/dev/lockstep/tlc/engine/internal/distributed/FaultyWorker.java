@@ -38,7 +38,8 @@ public final class FaultyWorker extends DistributedWorker {
         List.of(),
         null,
         List.of(),
-        true);
+        true,
+        /* steps= */ null);
   }
 
   private static ExprNode body(LoadedSpec spec, String name) {

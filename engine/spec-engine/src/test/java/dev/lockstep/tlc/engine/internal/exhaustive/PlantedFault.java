@@ -45,7 +45,8 @@ public final class PlantedFault {
             List.of(),
             null,
             List.of(),
-            true);
+            true,
+            /* steps= */ null);
     PrintBuffer printed = new PrintBuffer();
     return new CompiledCheck(
             spec,
