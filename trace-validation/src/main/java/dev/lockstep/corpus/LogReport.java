@@ -1,11 +1,11 @@
 package dev.lockstep.corpus;
 
 import dev.lockstep.common.internal.result.ResultFormatter;
+import dev.lockstep.corpus.internal.RunErrors;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The result of validating one log: the reports of the runs that could be read, and any errors.
@@ -27,11 +27,7 @@ public record LogReport(String name, List<RunReport> runs, Optional<TraceExcepti
    * any, that prevented reading the log to its end.
    */
   public List<TraceException> errors() {
-    return error.stream()
-        .flatMap(first -> Stream.concat(Stream.of(first), Stream.of(first.getSuppressed())))
-        .filter(TraceException.class::isInstance)
-        .map(TraceException.class::cast)
-        .toList();
+    return RunErrors.all(error);
   }
 
   /** Returns the worst verdict of the runs, or an empty result if the log has an error. */

@@ -1,8 +1,7 @@
 package dev.lockstep.emit;
 
-import dev.lockstep.tlc.Engine;
+import dev.lockstep.emit.internal.TlcVerdict;
 import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.Search;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceEvent;
@@ -64,61 +63,17 @@ public final class CrossCheck {
    */
   public Result check(TraceHeader header, List<TraceEvent> events, Path directory)
       throws CannotEmitException, SpecException, IOException, InterruptedException {
-    try {
-      return check(emitter.emit(header, events, Emitter.Values.PLAIN), directory);
-    } catch (SpecException e) {
-      // TLC fails if it has to compare values of different types. Retry with the values in their
-      // logged form.
-      try {
-        return check(emitter.emit(header, events, Emitter.Values.LOGGED), directory);
-      } catch (SpecException again) {
-        again.addSuppressed(e);
-        throw again;
-      }
-    }
+    return released(TlcVerdict.of(emitter, header, events, directory, budget));
   }
 
   /** Checks a single emitted run with TLC. */
   public Result check(Emission emission, Path directory)
       throws SpecException, IOException, InterruptedException {
-    emission.write(directory);
-    ModelChecker.Result tlc =
-        ModelChecker.search(
-                emission.source(directory),
-                ModelChecker.Options.deterministic().withBudget(budget),
-                Search.PLAIN,
-                Engine.TLC)
-            .result();
-    return switch (tlc.verdict()) {
-      case VIOLATED -> accepted(emission, tlc);
-      case HOLDS -> result(Verdict.VIOLATED, Optional.empty(), emission, tlc);
-      case INCONCLUSIVE ->
-          result(Verdict.INCONCLUSIVE, Optional.of("TLC: " + tlc.reason()), emission, tlc);
-    };
+    return released(TlcVerdict.of(emission, directory, budget));
   }
 
-  private static Result accepted(Emission emission, ModelChecker.Result tlc) throws SpecException {
-    if (!tlc.property().equals(Optional.of(emission.invariant()))) {
-      throw new SpecException(
-          emission.module() + ".tla",
-          0,
-          0,
-          "TLC reported an unexpected violation instead of a verdict on the run: "
-              + tlc.property().orElse("?")
-              + " is violated",
-          null);
-    }
+  private static Result released(TlcVerdict found) {
     return new Result(
-        Verdict.HOLDS, emission.runs().getFirst().ends().size(), Optional.empty(), emission, tlc);
-  }
-
-  private static Result result(
-      Verdict verdict, Optional<String> reason, Emission emission, ModelChecker.Result tlc) {
-    return new Result(
-        verdict,
-        emission.runs().getFirst().matched(Math.max(0, tlc.depth() - 1)),
-        reason,
-        emission,
-        tlc);
+        found.verdict(), found.matched(), found.reason(), found.emission(), found.tlc().toResult());
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -25,6 +26,9 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.result.Strictness;
+import dev.lockstep.corpus.LogReport;
+import dev.lockstep.corpus.RunReport;
+import dev.lockstep.emit.CrossCheck;
 import dev.lockstep.evidence.CauseFinder;
 import dev.lockstep.evidence.SameReason;
 import dev.lockstep.evidence.Slicer;
@@ -34,8 +38,13 @@ import dev.lockstep.history.internal.HiddenNotes;
 import dev.lockstep.history.internal.log.HistoryLog;
 import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.session.SessionChecker;
+import dev.lockstep.history.transaction.AnomalyKind;
 import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.transaction.Transaction;
 import dev.lockstep.history.workload.WorkloadChecker;
+import dev.lockstep.report.ReasonJson;
+import dev.lockstep.report.Report;
 import dev.lockstep.simulation.Recording;
 import dev.lockstep.tlc.EngineResult;
 import dev.lockstep.tlc.ModelChecker;
@@ -111,11 +120,12 @@ class ArchitectureTest {
 
   /** The released classes that only convert to and from the internal code for histories. */
   private static final DescribedPredicate<JavaClass> HISTORY_ADAPTERS =
-      JavaClass.Predicates.belongToAnyOf(
-          HistoryReader.class,
-          LinearizabilityChecker.class,
-          SessionChecker.class,
-          WorkloadChecker.class);
+      belongToAnyOf(
+              HistoryReader.class,
+              LinearizabilityChecker.class,
+              SessionChecker.class,
+              WorkloadChecker.class)
+          .or(equivalentTo(IsolationChecker.class));
 
   /** The packages of spec-api and trace-validation. Each may use only those that precede it. */
   private static final List<String> PACKAGES =
@@ -387,7 +397,7 @@ class ArchitectureTest {
     "corpus.LogValidator,                            validate",
     "validation.internal.run.ValidationEngine,       validate",
     "history.linearizability.internal.LinearizabilityEngine, check",
-    "history.transaction.IsolationChecker,           check",
+    "history.transaction.internal.IsolationEngine,   check|levels",
     "history.session.internal.SessionEngine,         check",
     "history.workload.internal.WorkloadEngine,       check"
   })
@@ -441,16 +451,21 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** {@code LogResult} passes a run to the released report, which does not decide by a code. */
+  /** The site still validates its scenarios through the released classes. */
+  @Test
+  void no_check_draws_its_runs_through_the_released_report() {
+    assertThat(callers(CLASSES.get(Report.class), "draw|add")).containsOnly("RunPage");
+  }
+
   @Test
   void internal_code_does_not_convert_a_run_to_its_released_form() {
     noClasses()
         .that()
         .resideInAPackage("..internal..")
-        .and()
-        .doNotHaveSimpleName("LogResult")
         .should()
         .callMethod(ReleasedResults.class, "validation", ValidatedRun.class)
+        .orShould()
+        .callConstructorWhere(target(owner(belongToAnyOf(LogReport.class, RunReport.class))))
         .check(CLASSES);
   }
 
@@ -484,6 +499,27 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
+  /**
+   * Each caller returns a released record or passes it to a released interface. {@code LoadedCheck}
+   * does so only for the released {@code ModelChecker.Run}, whose methods the checker does not
+   * call.
+   */
+  @Test
+  void a_conclusion_is_converted_only_for_a_released_method() {
+    assertThat(callers(CLASSES.get(Conclusion.class), "toResult|toEngineResult"))
+        .containsOnly(
+            "Conclusion",
+            "LoadedCheck",
+            "ReleasedSearch",
+            "PinnedCheck",
+            "CrossCheck",
+            "TlcLayer",
+            "ModelCheckCache");
+    assertThat(callers(CLASSES.get(ModelChecker.class), "check|search"))
+        .containsOnly("ModelChecker", "WalkReport");
+    assertThat(callers(CLASSES.get(CrossCheck.class), "check")).isEmpty();
+  }
+
   @Test
   void only_released_classes_encode_or_decode_the_notes_of_a_history() {
     JavaClass log = CLASSES.get(HistoryLog.class);
@@ -496,11 +532,6 @@ class ArchitectureTest {
             "LinearizabilityChecker", "SessionChecker", "WorkloadChecker", "IsolationChecker");
   }
 
-  /**
-   * The checker of isolation needs members of released types that are not public, so it cannot move
-   * behind an adapter. Its one internal caller gives it no notes. {@code Clients} is the released
-   * class of the simulation.
-   */
   @Test
   void internal_code_uses_neither_the_released_reader_nor_the_released_checkers_of_histories() {
     noClasses()
@@ -510,8 +541,6 @@ class ArchitectureTest {
         .should()
         .accessClassesThat(HISTORY_ADAPTERS)
         .check(CLASSES);
-    assertThat(callers(CLASSES.get(IsolationChecker.class), "check|levels"))
-        .containsOnly("IsolationChecker", "IsolationReport", "Clients");
   }
 
   /**
@@ -603,7 +632,8 @@ class ArchitectureTest {
   /**
    * {@link Validator} and the adapters of the drive are exempt. Each is a released adapter for an
    * internal engine, which uses the released types of the same package, and none of them can move.
-   * The same applies to the adapters of histories and of the evidence.
+   * The same applies to the adapters of histories, the evidence, the report and the cross-check,
+   * and to three released types of transactions, which share their rules with the engine.
    */
   @Test
   void packages_have_no_cycles() {
@@ -614,12 +644,20 @@ class ArchitectureTest {
         .ignoreDependency(
             HISTORY_ADAPTERS.or(equivalentTo(Place.class)),
             resideInAPackage("dev.lockstep.history..internal.."))
+        .ignoreDependency(
+            belongToAnyOf(IsolationLevel.class, AnomalyKind.class, Transaction.class),
+            resideInAPackage("dev.lockstep.history.transaction.internal"))
+        .ignoreDependency(
+            equivalentTo(CrossCheck.class), resideInAPackage("dev.lockstep.emit.internal"))
         .ignoreDependency(DRIVE_ADAPTERS, resideInAPackage("dev.lockstep.driver.internal.."))
         .ignoreDependency(
             equivalentTo(Validator.class), resideInAPackage("dev.lockstep.validation.internal.."))
         .ignoreDependency(
-            JavaClass.Predicates.belongToAnyOf(Slicer.class, CauseFinder.class, SameReason.class),
+            belongToAnyOf(Slicer.class, CauseFinder.class, SameReason.class),
             resideInAPackage("dev.lockstep.evidence.internal.."))
+        .ignoreDependency(
+            belongToAnyOf(Report.class, ReasonJson.class),
+            resideInAPackage("dev.lockstep.report.internal.log"))
         .check(CLASSES);
   }
 

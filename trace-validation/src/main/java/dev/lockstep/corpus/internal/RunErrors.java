@@ -6,19 +6,30 @@ import dev.lockstep.trace.Origin;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceHeader;
 import java.io.File;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Collects the errors of the runs of one log. Later errors are attached to the first one as
  * suppressed exceptions.
  */
-final class RunErrors {
+public final class RunErrors {
 
   private final boolean reportsSpecErrors;
   private Optional<TraceException> first = Optional.empty();
 
   RunErrors(boolean reportsSpecErrors) {
     this.reportsSpecErrors = reportsSpecErrors;
+  }
+
+  /** Returns the first error of a log, if there is one, and the later ones. */
+  public static List<TraceException> all(Optional<TraceException> error) {
+    return error.stream()
+        .flatMap(first -> Stream.concat(Stream.of(first), Stream.of(first.getSuppressed())))
+        .filter(TraceException.class::isInstance)
+        .map(TraceException.class::cast)
+        .toList();
   }
 
   void add(TraceException error) {

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.internal.SelectedModels;
 import dev.lockstep.common.internal.json.JsonNodes;
-import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.LogValidator;
+import dev.lockstep.corpus.internal.RunValidator;
 import dev.lockstep.draft.internal.ActionMatcher.Rule;
 import dev.lockstep.draft.internal.Draft.Shift;
 import dev.lockstep.evidence.Corruption;
@@ -26,7 +26,7 @@ import dev.lockstep.trace.LineReader;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.trace.TraceReader;
 import dev.lockstep.validation.RunSpecs;
-import dev.lockstep.validation.Validation;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import dev.lockstep.value.TlaValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -455,14 +455,20 @@ public final class Drafter {
   private Trial validate(JsonNode draft) {
     try {
       Mapping mapping = parse(draft);
-      LogReport report =
-          new LogValidator(specs, mapping, options(mapping))
-              .validate(file.toString(), () -> mapping.open(reader(firstLines)));
-      if (report.error().isPresent()) {
-        throw report.error().get();
+      List<ValidatedRun> runs = new ArrayList<>();
+      Optional<TraceException> error =
+          new RunValidator(
+                  specs,
+                  mapping,
+                  options(mapping),
+                  Optional.empty(),
+                  /* reportsSpecErrors= */ false)
+              .validate(file.toString(), () -> mapping.open(reader(firstLines)), runs::add);
+      if (error.isPresent()) {
+        throw error.get();
       }
-      Validation found = report.runs().getFirst().validation();
-      int line = found.stopped().or(found::furthest).map(stop -> stop.event().line()).orElse(0);
+      ValidatedRun found = runs.getFirst();
+      int line = found.stop().map(stop -> stop.event().line()).orElse(0);
       String sentence =
           switch (found.verdict()) {
             case HOLDS -> "the spec accepts the first " + found.matched() + " events";
@@ -470,10 +476,10 @@ public final class Drafter {
                 "the spec rejects line "
                     + line
                     + ", because of a wrong guess or a bug of the system";
-            case INCONCLUSIVE -> "the validation stops early: " + found.exhausted().orElse("");
+            case INCONCLUSIVE ->
+                "the validation stops early: " + found.whyInconclusive().orElse("");
           };
-      return new Trial(
-          Optional.of(found.verdict()), line, found.stopped().or(found::furthest), sentence);
+      return new Trial(Optional.of(found.verdict()), line, found.stop(), sentence);
     } catch (TraceException | SpecException | IOException e) {
       return new Trial(
           Optional.empty(),

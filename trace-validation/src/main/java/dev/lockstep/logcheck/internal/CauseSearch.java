@@ -2,7 +2,7 @@ package dev.lockstep.logcheck.internal;
 
 import dev.lockstep.evidence.Causes;
 import dev.lockstep.evidence.internal.CauseEngine;
-import dev.lockstep.report.Report;
+import dev.lockstep.report.internal.RunsPage;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
@@ -31,7 +31,7 @@ final class CauseSearch {
 
   private final ValidationRequest request;
   private final ValidationMonitor monitor;
-  private int remainingRuns = Report.MAX_RUNS;
+  private int remainingRuns = RunsPage.MAX_RUNS;
 
   CauseSearch(ValidationRequest request, ValidationMonitor monitor) {
     this.request = request;

@@ -1,11 +1,9 @@
 package dev.lockstep.logcheck.internal;
 
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.RunReport;
+import dev.lockstep.corpus.internal.RunErrors;
 import dev.lockstep.evidence.Causes;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
-import dev.lockstep.validation.internal.run.ReleasedResults;
 import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +41,7 @@ public record LogResult(
 
   /** Returns the errors of single runs, and then the error that has ended the reading. */
   public List<TraceException> errors() {
-    return new LogReport(name, List.of(), error).errors();
+    return RunErrors.all(error);
   }
 
   /** Returns the worst verdict of the runs, or an empty result if the log has an error. */
@@ -51,20 +49,5 @@ public record LogResult(
     return error.isPresent()
         ? Optional.empty()
         : Optional.of(Verdict.worstOf(runs.stream().map(ValidatedRun::verdict).toList()));
-  }
-
-  /** Returns the form that the released HTML report takes. */
-  LogReport toReport() {
-    return new LogReport(name, runs.stream().map(LogResult::toReport).toList(), error);
-  }
-
-  static RunReport toReport(ValidatedRun found) {
-    ValidatedRun run = found.withTaggedTexts();
-    return new RunReport(
-        run.number(),
-        run.header(),
-        ReleasedResults.validation(run),
-        ReleasedResults.headerWarnings(run),
-        run.order());
   }
 }

@@ -1,10 +1,11 @@
 package dev.lockstep.logcheck.internal;
 
+import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.corpus.internal.ParallelLogs;
 import dev.lockstep.corpus.internal.RunValidator;
 import dev.lockstep.evidence.Coverage;
 import dev.lockstep.formats.internal.EventListSource;
-import dev.lockstep.report.Report;
+import dev.lockstep.report.internal.log.ValidationPage;
 import dev.lockstep.search.SearchOptions;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -30,7 +31,7 @@ public final class LogValidation {
 
   private final ValidationRequest request;
   private final ValidationMonitor monitor;
-  private final Optional<Report> page;
+  private final Optional<ValidationPage> page;
   private final RunValidator validator;
 
   private LogValidation(
@@ -40,7 +41,10 @@ public final class LogValidation {
       Optional<Coverage> coverage) {
     this.request = request;
     this.monitor = monitor;
-    page = drawsRuns ? Optional.of(new Report(request.specs())) : Optional.empty();
+    page =
+        drawsRuns
+            ? Optional.of(new ValidationPage(request.specs(), Diagnostic::tagged))
+            : Optional.empty();
     SearchOptions options =
         request
             .search()
@@ -72,7 +76,7 @@ public final class LogValidation {
         found -> {
           LogResult log = causes.addTo(found);
           logs.add(log);
-          validation.page.ifPresent(page -> page.add(log.toReport()));
+          validation.page.ifPresent(page -> page.add(log.name(), log.runs(), log.errors()));
           monitor.accept(log);
         });
     return new ValidationResult(request, logs, validation.page);
@@ -123,12 +127,13 @@ public final class LogValidation {
         .explain(log.toString(), request.log(log), run, event);
   }
 
-  static Report draw(ValidationRequest request) throws SpecException, IOException {
+  static ValidationPage draw(ValidationRequest request) throws SpecException, IOException {
     LogValidation again =
         new LogValidation(request, UNMONITORED, /* drawsRuns= */ true, Optional.empty());
-    Report page = again.page.orElseThrow();
+    ValidationPage page = again.page.orElseThrow();
     for (String log : request.names()) {
-      page.add(again.validateLog(log).toReport());
+      LogResult result = again.validateLog(log);
+      page.add(log, result.runs(), result.errors());
     }
     return page;
   }
@@ -148,7 +153,7 @@ public final class LogValidation {
                 monitor.runEnded(log, run);
                 if (page.isPresent()) {
                   monitor.drawing();
-                  page.get().draw(log, LogResult.toReport(found.strict(request.strict)));
+                  page.get().draw(log, found.strict(request.strict));
                 }
                 runs.add(run);
                 return true;

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.evidence.Causes;
-import dev.lockstep.report.ReasonJson;
 import dev.lockstep.report.internal.CauseJson;
+import dev.lockstep.report.internal.log.ReasonWriter;
 import dev.lockstep.tlc.ActionCall;
 import dev.lockstep.tlc.SpecState;
 import dev.lockstep.trace.TraceException;
@@ -34,7 +34,7 @@ public final class ValidationJson {
     runs.stream()
         .flatMap(run -> run.stopped().stream())
         .findFirst()
-        .ifPresent(stop -> document.set("reason", ReasonJson.of(stop.reason())));
+        .ifPresent(stop -> document.set("reason", ReasonWriter.of(stop.reason())));
     ArrayNode files = document.putArray("files");
     logs.forEach(report -> files.add(file(report)));
     return document;
@@ -107,7 +107,7 @@ public final class ValidationJson {
     ArrayNode allowed = stopped.putArray("allowed");
     stop.allowed().forEach(call -> allowed.add(call.toString()));
     stopped.put("moreAllowed", stop.moreAllowed());
-    node.set("reason", ReasonJson.of(stop.reason()));
+    node.set("reason", ReasonWriter.of(stop.reason()));
   }
 
   /** Returns the values of a state in TLA+ syntax. */

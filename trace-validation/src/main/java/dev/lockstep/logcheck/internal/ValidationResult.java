@@ -10,7 +10,7 @@ import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.evidence.Causes;
 import dev.lockstep.evidence.Shrunk;
-import dev.lockstep.report.Report;
+import dev.lockstep.report.internal.log.ValidationPage;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.internal.run.ValidatedRun;
@@ -28,9 +28,9 @@ public final class ValidationResult implements Result {
 
   private final ValidationRequest request;
   private final List<LogResult> logs;
-  private final Optional<Report> page;
+  private final Optional<ValidationPage> page;
 
-  ValidationResult(ValidationRequest request, List<LogResult> logs, Optional<Report> page) {
+  ValidationResult(ValidationRequest request, List<LogResult> logs, Optional<ValidationPage> page) {
     this.request = request;
     this.logs = List.copyOf(logs);
     this.page = page;
@@ -104,7 +104,7 @@ public final class ValidationResult implements Result {
    * Returns the HTML report. Unless the request {@linkplain ValidationRequest.Builder#drawsRuns
    * draws the runs}, the logs are validated again for it.
    */
-  public Report report() throws SpecException, IOException {
+  public ValidationPage report() throws SpecException, IOException {
     return page.isPresent() ? page.get() : LogValidation.draw(request);
   }
 }

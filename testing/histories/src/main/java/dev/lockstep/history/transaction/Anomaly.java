@@ -57,9 +57,4 @@ public record Anomaly(
   public boolean isExcludedBy(Consistency consistency) {
     return consistency.level().excludes(this);
   }
-
-  /** Returns the weakest rules that forbid this anomaly. */
-  CycleRules weakestForbiddingRules() {
-    return new CycleRules(kind.weakestForbiddingCycles(), order);
-  }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.history.transaction;
 
-import dev.lockstep.history.transaction.CycleRules.Cycles;
+import dev.lockstep.history.transaction.internal.CycleRules;
+import dev.lockstep.history.transaction.internal.CycleRules.Cycles;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -9,66 +10,58 @@ import java.util.Set;
  */
 public enum AnomalyKind {
   /** A cycle of write-write dependencies. */
-  G0("G0", "write cycle", "G0", Cycles.WRITES),
+  G0("G0", "write cycle", "G0"),
   /** A read returned a value that no transaction wrote. */
-  UNWRITTEN_READ("unwritten read", "a value that nobody wrote", "", Cycles.WRITES),
+  UNWRITTEN_READ("unwritten read", "a value that nobody wrote", ""),
   /** A list contains an element twice, although it was appended once. */
-  DUPLICATE_ELEMENTS(
-      "duplicate elements", "appended once, read twice", "duplicate-elements", Cycles.WRITES),
+  DUPLICATE_ELEMENTS("duplicate elements", "appended once, read twice", "duplicate-elements"),
   /** The reads of a list are not consistent with any single order of appends. */
-  INCOMPATIBLE_ORDER(
-      "incompatible order",
-      "reads of one list that disagree",
-      "incompatible-order",
-      Cycles.DEPENDENCIES),
+  INCOMPATIBLE_ORDER("incompatible order", "reads of one list that disagree", "incompatible-order"),
   /** An aborted read: a read returned a value that an aborted transaction wrote. */
-  G1A("G1a", "aborted read", "G1a", Cycles.DEPENDENCIES),
+  G1A("G1a", "aborted read", "G1a"),
   /** A committed transaction appended to a list after an element from an aborted transaction. */
-  DIRTY_UPDATE(
-      "dirty update", "a write on top of an aborted one", "dirty-update", Cycles.DEPENDENCIES),
+  DIRTY_UPDATE("dirty update", "a write on top of an aborted one", "dirty-update"),
   /** An intermediate read: a read returned a value that its writer later overwrote. */
-  G1B("G1b", "intermediate read", "G1b", Cycles.DEPENDENCIES),
+  G1B("G1b", "intermediate read", "G1b"),
   /** A transaction read a value that it wrote only afterwards. */
-  FUTURE_READ("future read", "a read of one's own later write", "future-read", Cycles.DEPENDENCIES),
+  FUTURE_READ("future read", "a read of one's own later write", "future-read"),
   /** Circular information flow: a cycle of write-write and write-read dependencies. */
-  G1C("G1c", "circular information flow", "G1c", Cycles.DEPENDENCIES),
+  G1C("G1c", "circular information flow", "G1c"),
   /** A read contradicts an earlier write or read of the same transaction. */
-  INTERNAL("internal", "a transaction at odds with itself", "internal", Cycles.FRACTURED),
+  INTERNAL("internal", "a transaction at odds with itself", "internal"),
   /** Two transactions read the same version of an item, and both wrote the item. */
-  LOST_UPDATE("lost update", "P4", "lost-update", Cycles.SINGLE),
+  LOST_UPDATE("lost update", "P4", "lost-update"),
   /** A cycle with exactly one anti-dependency. */
-  G_SINGLE("G-single", "read skew", "G-single-item", Cycles.SINGLE),
+  G_SINGLE("G-single", "read skew", "G-single-item"),
   /** A cycle with several anti-dependencies, no two of which are adjacent. */
-  G_NONADJACENT("G-nonadjacent", "long fork", "G-nonadjacent-item", Cycles.NONADJACENT),
+  G_NONADJACENT("G-nonadjacent", "long fork", "G-nonadjacent-item"),
   /** A cycle with exactly two anti-dependencies, which are adjacent and on different items. */
-  WRITE_SKEW("write skew", "G2", "G2-item", Cycles.ALL),
+  WRITE_SKEW("write skew", "G2", "G2-item"),
   /** Any other cycle with anti-dependencies. */
-  G2("G2", "anti-dependency cycle", "G2-item", Cycles.ALL),
+  G2("G2", "anti-dependency cycle", "G2-item"),
   /** Every version order has a cycle in which no two anti-dependencies are adjacent. */
-  NO_SNAPSHOTS("no snapshots", "a cycle in every order of the writes", "", Cycles.NONADJACENT),
+  NO_SNAPSHOTS("no snapshots", "a cycle in every order of the writes", ""),
   /** Every version order has a cycle. */
-  NO_SERIAL_ORDER("no serial order", "a cycle in every order of the writes", "", Cycles.ALL),
+  NO_SERIAL_ORDER("no serial order", "a cycle in every order of the writes", ""),
   /**
    * A transaction misses a write of a transaction that it read from or that precedes it in its
    * session.
    */
-  FRACTURED_READ("fractured read", "a missed write of a visible transaction", "", Cycles.FRACTURED),
+  FRACTURED_READ("fractured read", "a missed write of a visible transaction", ""),
   /**
    * A transaction misses a write of a transaction in its causal past, which is defined by chains of
    * reads and session order.
    */
-  CAUSALITY_VIOLATION("causality violation", "an effect without its cause", "", Cycles.CAUSAL);
+  CAUSALITY_VIOLATION("causality violation", "an effect without its cause", "");
 
   private final String word;
   private final String meaning;
   private final String elle;
-  private final Cycles weakestForbiddingCycles;
 
-  AnomalyKind(String word, String meaning, String elle, Cycles weakestForbiddingCycles) {
+  AnomalyKind(String word, String meaning, String elle) {
     this.word = word;
     this.meaning = meaning;
     this.elle = elle;
-    this.weakestForbiddingCycles = weakestForbiddingCycles;
   }
 
   /** Returns the name of this kind, such as {@code G1a}. */
@@ -93,8 +86,9 @@ public enum AnomalyKind {
    * later constants of {@link Consistency}.
    */
   public Set<Consistency> excludedBy() {
+    Cycles weakest = Cycles.weakestForbidding(this);
     Set<Consistency> levels = EnumSet.allOf(Consistency.class);
-    levels.removeIf(one -> one.level().rules().cycles().compareTo(weakestForbiddingCycles) < 0);
+    levels.removeIf(one -> CycleRules.of(one.level()).cycles().compareTo(weakest) < 0);
     return levels;
   }
 
@@ -126,9 +120,5 @@ public enum AnomalyKind {
           CAUSALITY_VIOLATION ->
           true;
     };
-  }
-
-  Cycles weakestForbiddingCycles() {
-    return weakestForbiddingCycles;
   }
 }

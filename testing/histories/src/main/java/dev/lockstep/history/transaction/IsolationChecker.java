@@ -2,16 +2,10 @@ package dev.lockstep.history.transaction;
 
 import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryException;
-import dev.lockstep.history.HistoryVerdict;
-import dev.lockstep.history.internal.graph.BudgetMeter;
 import dev.lockstep.history.internal.log.HistoryLog;
-import dev.lockstep.history.internal.verdict.GuessCheck;
 import dev.lockstep.history.linearizability.Budget;
-import java.util.Arrays;
-import java.util.EnumMap;
+import dev.lockstep.history.transaction.internal.IsolationEngine;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks whether a history of transactions satisfies an isolation level.
@@ -33,27 +27,7 @@ public final class IsolationChecker {
     REGISTERS
   }
 
-  /** The step limit for each search that only improves the explanation, not the verdict. */
-  private static final long EXTRA_STEPS = 300_000_000;
-
-  /**
-   * If a stronger level is violated, these are also decided, to show how severe the violation is.
-   */
-  private static final List<CycleRules> WEAKER_LEVELS =
-      List.of(
-          IsolationLevel.SNAPSHOT_ISOLATION.rules(),
-          IsolationLevel.SERIALIZABLE.rules(),
-          IsolationLevel.STRONG_SESSION_SERIALIZABLE.rules());
-
-  private final Items items;
-  private final IsolationRequirement requirement;
-  private final Budget budget;
-
-  /**
-   * Whether to report no kind that is declared after G2. Callers that pass a {@link Consistency}
-   * may switch over the kinds up to G2 without a default case.
-   */
-  private final boolean kindsUpToG2;
+  private final IsolationEngine engine;
 
   /** Creates a checker for the given level, with the default budget. */
   public IsolationChecker(Items items, Consistency consistency) {
@@ -65,7 +39,7 @@ public final class IsolationChecker {
    * AnomalyKind#NO_SNAPSHOTS} as G-nonadjacent, and {@link AnomalyKind#NO_SERIAL_ORDER} as G2.
    */
   public IsolationChecker(Items items, Consistency consistency, Budget budget) {
-    this(items, IsolationRequirement.of(consistency.level()), budget, true);
+    this(new IsolationEngine(items, consistency, budget));
   }
 
   /** Creates a checker for the given level, with the default budget. */
@@ -80,15 +54,11 @@ public final class IsolationChecker {
    *     is derived or tried
    */
   public IsolationChecker(Items items, IsolationLevel level, Budget budget) {
-    this(items, IsolationRequirement.of(level), budget, false);
+    this(new IsolationEngine(items, level, budget));
   }
 
-  private IsolationChecker(
-      Items items, IsolationRequirement requirement, Budget budget, boolean kindsUpToG2) {
-    this.items = items;
-    this.requirement = requirement;
-    this.budget = budget;
-    this.kindsUpToG2 = kindsUpToG2;
+  private IsolationChecker(IsolationEngine engine) {
+    this.engine = engine;
   }
 
   /**
@@ -109,22 +79,7 @@ public final class IsolationChecker {
    * @throws HistoryException in the same cases as {@link #check}
    */
   public static Levels levels(Items items, History history, Budget budget) throws HistoryException {
-    BudgetMeter meter = new BudgetMeter(budget);
-    Levels found = IsolationLevelSearch.run(history, items == Items.LISTS, meter);
-
-    Map<IsolationLevel, HistoryVerdict> verdicts = new EnumMap<>(found.verdicts());
-    Optional<String> guess =
-        GuessCheck.withdrawGuessedVerdicts(
-            verdicts,
-            HistoryLog.fromReleased(history),
-            other ->
-                IsolationLevelSearch.run(other.history(), items == Items.LISTS, meter).verdicts());
-    return guess.isEmpty() ? found : new Levels(verdicts, undecided(history, guess));
-  }
-
-  /** Returns the inconclusive result for a history whose anomalies may depend on a guess. */
-  private static Isolation undecided(History history, Optional<String> guess) {
-    return new AnomalyCollector().result(history, HistoryVerdict.INCONCLUSIVE, guess);
+    return IsolationEngine.levels(items, HistoryLog.fromReleased(history), budget).found();
   }
 
   /**
@@ -150,14 +105,14 @@ public final class IsolationChecker {
    *     cycle
    */
   public IsolationChecker allowing(AnomalyKind kind, Anomaly.Order order) {
-    return new IsolationChecker(items, requirement.allowing(kind, order), budget, kindsUpToG2);
+    return new IsolationChecker(engine.allowing(kind, order));
   }
 
   /**
    * Returns whether an anomaly is a violation: the level forbids it, and it has not been allowed.
    */
   public boolean forbids(Anomaly anomaly) {
-    return requirement.forbids(anomaly);
+    return engine.forbids(anomaly);
   }
 
   /**
@@ -168,14 +123,7 @@ public final class IsolationChecker {
    *     twice to the same item
    */
   public Isolation check(History history) throws HistoryException {
-    BudgetMeter meter = new BudgetMeter(budget);
-    Isolation found = checkAsRead(history, meter);
-    Optional<String> guess =
-        GuessCheck.findDecisiveGuess(
-            found.verdict(),
-            HistoryLog.fromReleased(history),
-            other -> checkAsRead(other.history(), meter).verdict());
-    return guess.isEmpty() ? found : undecided(history, guess);
+    return engine.check(HistoryLog.fromReleased(history)).found();
   }
 
   /**
@@ -186,162 +134,6 @@ public final class IsolationChecker {
    * @throws HistoryException in the same cases as {@link #check}
    */
   public List<String> warnings(History history) throws HistoryException {
-    if (items == Items.LISTS
-        || requirement.level() != IsolationLevel.READ_UNCOMMITTED
-        || requirement.cycles().isEmpty()) {
-      return List.of();
-    }
-    try {
-      TransactionReader reader = TransactionReader.read(history, false, new BudgetMeter(budget));
-      return InterleavedWriteWarnings.warnings(reader);
-    } catch (BudgetMeter.BudgetExhaustedException e) {
-      return List.of(
-          "it is not known whether this history can reveal interleaved writes (G0): "
-              + e.getMessage());
-    }
-  }
-
-  private Isolation checkAsRead(History history, BudgetMeter meter) throws HistoryException {
-    AnomalyCollector findings = new AnomalyCollector(requirement.excused());
-    boolean holds = false;
-    Optional<String> exhausted = Optional.empty();
-    try {
-      TransactionReader reader = TransactionReader.read(history, items == Items.LISTS, meter);
-      InferredDependencies inferred = infer(reader, requirement, findings, meter);
-      Optional<Anomaly> violation = Optional.empty();
-      if (!isViolated(findings)) {
-        violation = decide(inferred, requirement, meter);
-        if (violation.isEmpty() && !findings.excused().isEmpty()) {
-          violation = decideWithMoreReads(reader, requirement, meter);
-        }
-        holds = violation.isEmpty();
-      }
-      // Skip this after a fractured read, which would be found again as an allowed G-single.
-      if (violation
-          .filter(anomaly -> anomaly.weakestForbiddingRules().isVisibilityBased())
-          .isEmpty()) {
-        exhausted = findMoreAnomalies(inferred, holds, findings, meter);
-      }
-      violation
-          .filter(anomaly -> isNew(anomaly, findings))
-          .map(this::withCompatibleKind)
-          .ifPresent(findings::add);
-    } catch (BudgetMeter.BudgetExhaustedException e) {
-      exhausted = Optional.ofNullable(e.getMessage());
-    }
-    return findings.result(
-        history,
-        isViolated(findings)
-            ? HistoryVerdict.VIOLATED
-            : holds ? HistoryVerdict.HOLDS : HistoryVerdict.INCONCLUSIVE,
-        holds ? Optional.empty() : exhausted);
-  }
-
-  private static Optional<Anomaly> decide(
-      InferredDependencies inferred, IsolationRequirement requested, BudgetMeter meter) {
-    Optional<Anomaly> violation = Optional.empty();
-    for (CycleRules rules : requested.rulesToDecide()) {
-      violation = violation.or(() -> VersionOrderSolver.findViolation(inferred, rules, meter));
-    }
-    return violation;
-  }
-
-  /**
-   * Checks the excused reads after the rest of the history has satisfied {@code met}. They must
-   * still satisfy the weaker rules that permit their anomaly. Returns a violation of those rules.
-   */
-  private Optional<Anomaly> decideWithMoreReads(
-      TransactionReader reader, IsolationRequirement met, BudgetMeter meter) {
-    IsolationRequirement weaker = met.withMoreReads().orElse(null);
-    if (weaker == null || weaker.cycles().isEmpty()) {
-      return Optional.empty();
-    }
-    AnomalyCollector findings = new AnomalyCollector(weaker.excused());
-    InferredDependencies inferred = infer(reader, weaker, findings, meter);
-    return findings.anomalies().stream()
-        .filter(this::forbids)
-        .findFirst()
-        .or(() -> decide(inferred, weaker, meter))
-        .or(() -> decideWithMoreReads(reader, weaker, meter));
-  }
-
-  /** Infers the dependencies from all reads except those that exhibit an allowed anomaly. */
-  private InferredDependencies infer(
-      TransactionReader reader,
-      IsolationRequirement requested,
-      AnomalyCollector findings,
-      BudgetMeter meter) {
-    InferredDependencies inferred =
-        InferredDependencies.infer(reader, requirement.level().rules(), findings, meter);
-    if (findings.excused().isEmpty()) {
-      return inferred;
-    }
-    AnomalyCollector rest = new AnomalyCollector(requested.excused());
-    inferred = infer(reader.without(findings.excused(), meter), requested, rest, meter);
-    if (!isViolated(findings)) {
-      rest.anomalies().stream().filter(this::forbids).forEach(findings::add);
-    }
-    return inferred;
-  }
-
-  private Anomaly withCompatibleKind(Anomaly anomaly) {
-    AnomalyKind kind =
-        switch (anomaly.kind()) {
-          case NO_SNAPSHOTS -> AnomalyKind.G_NONADJACENT;
-          case NO_SERIAL_ORDER -> AnomalyKind.G2;
-          default -> anomaly.kind();
-        };
-    return kindsUpToG2
-        ? new Anomaly(kind, anomaly.order(), anomaly.transactions(), anomaly.sentences())
-        : anomaly;
-  }
-
-  private boolean isViolated(AnomalyCollector findings) {
-    return findings.anomalies().stream().anyMatch(this::forbids);
-  }
-
-  /**
-   * Returns whether the anomaly adds information: no violation has been found yet, or the anomaly
-   * rules out a level that the findings do not.
-   */
-  private boolean isNew(Anomaly anomaly, AnomalyCollector findings) {
-    return !isViolated(findings)
-        || Arrays.stream(IsolationLevel.values())
-            .anyMatch(level -> level.excludes(anomaly) && !findings.violates(level.rules()));
-  }
-
-  /**
-   * Looks for cycles of every kind, and for the weakest violated level. If a budget cuts this
-   * short, returns the reason.
-   */
-  private Optional<String> findMoreAnomalies(
-      InferredDependencies inferred, boolean holds, AnomalyCollector findings, BudgetMeter meter) {
-    Optional<String> exhausted = Optional.empty();
-    CycleRules requested = requirement.level().rules();
-    for (Anomaly.Order order : Anomaly.Order.values()) {
-      try {
-        if (order.compareTo(requested.order()) <= 0) {
-          DependencyCycleSearch.run(
-              inferred.graph(), findings, order, meter.withStepLimit(EXTRA_STEPS));
-        }
-      } catch (BudgetMeter.BudgetExhaustedException e) {
-        exhausted = Optional.ofNullable(e.getMessage());
-      }
-    }
-    for (CycleRules rules : WEAKER_LEVELS) {
-      try {
-        if (!holds
-            && requested.implies(rules)
-            && !requested.equals(rules)
-            && !findings.violates(rules)) {
-          VersionOrderSolver.findViolation(inferred, rules, meter.withStepLimit(EXTRA_STEPS))
-              .map(this::withCompatibleKind)
-              .ifPresent(findings::add);
-        }
-      } catch (BudgetMeter.BudgetExhaustedException e) {
-        exhausted = Optional.ofNullable(e.getMessage());
-      }
-    }
-    return exhausted;
+    return engine.warnings(history);
   }
 }

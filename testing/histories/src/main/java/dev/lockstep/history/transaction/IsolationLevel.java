@@ -1,7 +1,6 @@
 package dev.lockstep.history.transaction;
 
-import dev.lockstep.history.transaction.Anomaly.Order;
-import dev.lockstep.history.transaction.CycleRules.Cycles;
+import dev.lockstep.history.transaction.internal.CycleRules;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,47 +12,39 @@ import java.util.Optional;
  */
 public enum IsolationLevel {
   /** PL-1 of Adya (1999): the writes of different transactions are not interleaved. */
-  READ_UNCOMMITTED(Cycles.WRITES, Order.NONE),
+  READ_UNCOMMITTED,
   /** PL-2: transactions read only committed values. */
-  READ_COMMITTED(Cycles.DEPENDENCIES, Order.NONE),
+  READ_COMMITTED,
   /** Read committed, with a commit order that respects the order of each session. */
-  STRONG_SESSION_READ_COMMITTED(Cycles.DEPENDENCIES, Order.PROCESS),
+  STRONG_SESSION_READ_COMMITTED,
   /** Read committed, with a commit order that respects real time. */
-  STRONG_READ_COMMITTED(Cycles.DEPENDENCIES, Order.REALTIME),
+  STRONG_READ_COMMITTED,
   /**
    * A transaction observes all writes of the transactions that it reads from or that precede it in
    * its session.
    */
-  READ_ATOMIC(Cycles.FRACTURED, Order.PROCESS),
+  READ_ATOMIC,
   /** Read atomic, and a transaction also observes everything that those transactions observed. */
-  CAUSAL(Cycles.CAUSAL, Order.PROCESS),
+  CAUSAL,
   /**
    * Each transaction reads from one snapshot, which may be arbitrarily old. If two concurrent
    * transactions write the same item, one of them aborts.
    */
-  SNAPSHOT_ISOLATION(Cycles.NONADJACENT, Order.NONE),
+  SNAPSHOT_ISOLATION,
   /** Snapshot isolation, where each snapshot includes the earlier transactions of its session. */
-  STRONG_SESSION_SNAPSHOT_ISOLATION(Cycles.NONADJACENT, Order.PROCESS),
+  STRONG_SESSION_SNAPSHOT_ISOLATION,
   /**
    * Snapshot isolation, where each snapshot includes all transactions that had already returned.
    */
-  STRONG_SNAPSHOT_ISOLATION(Cycles.NONADJACENT, Order.REALTIME),
+  STRONG_SNAPSHOT_ISOLATION,
   /** PL-2.99. Without predicate reads, a history satisfies it if and only if it is serializable. */
-  REPEATABLE_READ(Cycles.ALL, Order.NONE),
+  REPEATABLE_READ,
   /** PL-3: the history is equivalent to a serial order of all transactions. */
-  SERIALIZABLE(Cycles.ALL, Order.NONE),
+  SERIALIZABLE,
   /** Serializable in an order that respects the order of each session. */
-  STRONG_SESSION_SERIALIZABLE(Cycles.ALL, Order.PROCESS),
+  STRONG_SESSION_SERIALIZABLE,
   /** Serializable in an order that respects real time. */
-  STRICT_SERIALIZABLE(Cycles.ALL, Order.REALTIME);
-
-  private final Cycles cycles;
-  private final Order order;
-
-  IsolationLevel(Cycles cycles, Order order) {
-    this.cycles = cycles;
-    this.order = order;
-  }
+  STRICT_SERIALIZABLE;
 
   /** Returns the name of the level, as used in command-line options and messages. */
   public String word() {
@@ -75,15 +66,12 @@ public enum IsolationLevel {
    * satisfies it also satisfies the other. Serializable counts as stronger than repeatable read.
    */
   public boolean implies(IsolationLevel other) {
-    return rules().implies(other.rules()) && !(this == REPEATABLE_READ && other == SERIALIZABLE);
+    return CycleRules.of(this).implies(CycleRules.of(other))
+        && !(this == REPEATABLE_READ && other == SERIALIZABLE);
   }
 
   /** Returns whether this level forbids the anomaly. */
   public boolean excludes(Anomaly anomaly) {
-    return rules().implies(anomaly.weakestForbiddingRules());
-  }
-
-  CycleRules rules() {
-    return new CycleRules(cycles, order);
+    return CycleRules.of(this).implies(CycleRules.weakestForbidding(anomaly));
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.history.transaction;
 
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.transaction.internal.ValueText;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -15,8 +16,6 @@ import java.util.stream.Collectors;
  *     invocation lists them
  */
 public record Transaction(int number, Operation operation, List<Step> steps) {
-
-  private static final int MAX_SHOWN_ELEMENTS = 8;
 
   /**
    * One read or write of one item.
@@ -45,7 +44,7 @@ public record Transaction(int number, Operation operation, List<Step> steps) {
             case WRITE -> "w";
             case APPEND -> "append";
           };
-      return "[" + word + " " + key.plain() + " " + format(value) + "]";
+      return "[" + word + " " + key.plain() + " " + ValueText.abbreviate(value) + "]";
     }
   }
 
@@ -83,22 +82,5 @@ public record Transaction(int number, Operation operation, List<Step> steps) {
         + operation.lines()
         + (operation.isPending() ? ", pending" : "")
         + ")";
-  }
-
-  /** Formats a value. A long list is shortened to its last elements, which matter most. */
-  static String format(Value value) {
-    if (value instanceof Value.Sequence list && list.elements().size() > MAX_SHOWN_ELEMENTS) {
-      return list
-          .elements()
-          .subList(list.elements().size() - MAX_SHOWN_ELEMENTS, list.elements().size())
-          .stream()
-          .map(Objects::toString)
-          .collect(Collectors.joining(" ", "[… ", "]"));
-    }
-    return value.toString();
-  }
-
-  boolean isCommitted() {
-    return operation.isOk();
   }
 }

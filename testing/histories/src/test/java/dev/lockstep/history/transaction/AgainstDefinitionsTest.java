@@ -8,10 +8,9 @@ import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.RandomCases;
-import dev.lockstep.history.internal.graph.BudgetMeter;
-import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.RandomTransactions.Shape;
+import dev.lockstep.history.transaction.internal.SolverVerdicts;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -121,17 +120,7 @@ class AgainstDefinitionsTest {
     assertThat(checker.allowing(AnomalyKind.G_NONADJACENT).check(history).verdict())
         .isEqualTo(expected);
 
-    CycleRules rules = new CycleRules(CycleRules.Cycles.SINGLE, level.rules().order());
-    BudgetMeter meter = new BudgetMeter(Budget.DEFAULT);
-    AnomalyCollector findings = new AnomalyCollector();
-    InferredDependencies inferred =
-        InferredDependencies.infer(
-            TransactionReader.read(history, lists, meter), rules, findings, meter);
-    assertThat(
-            findings.violates(rules)
-                ? HistoryVerdict.VIOLATED
-                : new VersionOrderSolver(inferred, rules, meter).verdict())
-        .isEqualTo(expected);
+    assertThat(SolverVerdicts.withLongForks(history, lists, level)).isEqualTo(expected);
   }
 
   private static void assertAgreement(long seed, boolean lists, boolean readBeforeWrite)

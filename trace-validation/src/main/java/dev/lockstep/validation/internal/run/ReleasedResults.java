@@ -1,9 +1,16 @@
 package dev.lockstep.validation.internal.run;
 
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.tlc.internal.output.Verdicts;
+import dev.lockstep.trace.TraceHeader;
 import dev.lockstep.validation.Validation;
 import java.util.List;
+import java.util.TreeMap;
 
-/** Converts a result to the record that released methods return or take. It has no codes. */
+/**
+ * Converts a result to and from the record that released methods return or take. It has no codes.
+ */
 public final class ReleasedResults {
 
   private ReleasedResults() {}
@@ -24,6 +31,32 @@ public final class ReleasedResults {
         search.examined(),
         warnings.subList(run.headerWarnings(), warnings.size()),
         search.elapsed());
+  }
+
+  /**
+   * Returns the result of a released record, without its position in a log. The record has lost its
+   * codes, so those of the result are placeholders that must not be shown.
+   */
+  public static ValidatedRun run(Validation found, List<String> headerWarnings) {
+    Assessment assessment =
+        new Assessment(
+            Verdicts.outcomeOf(found.verdict()),
+            found.exhausted().map(ResultCode.BUDGET_EXHAUSTED::with),
+            found.warnings().stream().map(ResultCode.ASSUMED_VALUE::with).toList());
+    SearchSummary search =
+        new SearchSummary(
+            found.matched(),
+            found.nodes(),
+            found.stateCount(),
+            found.peakStates(),
+            found.examined(),
+            found.elapsed());
+    return ValidatedRun.of(
+            TraceHeader.of("", new TreeMap<>()),
+            assessment,
+            found.stopped().or(found::furthest),
+            search)
+        .withWarnings(ResultCode.ASSUMED_VALUE, headerWarnings);
   }
 
   /** Returns the texts of the warnings about the header and the order. */

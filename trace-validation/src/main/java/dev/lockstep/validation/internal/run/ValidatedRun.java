@@ -13,7 +13,6 @@ import dev.lockstep.validation.Validation.Stop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * The result of validating one run. Instances are immutable.
@@ -132,14 +131,6 @@ public record ValidatedRun(
     return with(assessment.strict(strict), stop, search);
   }
 
-  /** Returns a copy whose texts show their codes, for a report that takes the released records. */
-  public ValidatedRun withTaggedTexts() {
-    UnaryOperator<Diagnostic> tag = each -> each.code().with(each.tagged());
-    List<Diagnostic> warnings = assessment.warnings().stream().map(tag).toList();
-    return with(
-        new Assessment(assessment.outcome(), assessment.reason().map(tag), warnings), stop, search);
-  }
-
   /** Returns a copy without the paths to the states, which would keep a long run in memory. */
   public ValidatedRun withoutPaths() {
     return with(assessment, stop.map(ValidatedRun::withoutPath), search.withoutPaths());
@@ -158,7 +149,8 @@ public record ValidatedRun(
         stop.prefix());
   }
 
-  private ValidatedRun with(Assessment assessment, Optional<Stop> stop, SearchSummary search) {
+  /** Returns another result for the same run. */
+  public ValidatedRun with(Assessment assessment, Optional<Stop> stop, SearchSummary search) {
     return new ValidatedRun(number, header, order, assessment, headerWarnings, stop, search);
   }
 }

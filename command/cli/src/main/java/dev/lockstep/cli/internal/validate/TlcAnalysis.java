@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.emit.CannotEmitException;
-import dev.lockstep.emit.CrossCheck;
 import dev.lockstep.emit.Emitter;
+import dev.lockstep.emit.internal.TlcVerdict;
 import dev.lockstep.logcheck.internal.LogResult;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.ValidationRequest;
@@ -117,20 +117,20 @@ final class TlcAnalysis {
         output.note(name + ": written to " + directory);
         return;
       }
-      CrossCheck.Result result =
-          new CrossCheck(emitter, request.search().maxTime())
-              .check(header, searchedEvents(run, events), directory);
+      TlcVerdict result =
+          TlcVerdict.of(
+              emitter, header, searchedEvents(run, events), directory, request.search().maxTime());
       Optional<String> doubt =
           isDraft && result.verdict() != Verdict.INCONCLUSIVE
               ? Optional.of("the mapping still marks guesses")
               : whyNoViolation(result, run, spec, events);
-      compare(name, run, doubt.map(reason -> inconclusive(result, reason)).orElse(result));
+      compare(name, run, doubt.map(result::inconclusive).orElse(result));
     } catch (CannotEmitException e) {
       throw new TraceException(log, header.line(), 0, String.valueOf(e.getMessage()), e);
     }
   }
 
-  private void compare(String name, ValidatedRun ours, CrossCheck.Result theirs) {
+  private void compare(String name, ValidatedRun ours, TlcVerdict theirs) {
     boolean decided =
         ours.verdict() != Verdict.INCONCLUSIVE && theirs.verdict() != Verdict.INCONCLUSIVE;
     // TLC only decides whether the run is a behaviour, and a run that breaks an invariant is one.
@@ -170,7 +170,7 @@ final class TlcAnalysis {
    * the spec without latitude, and treats {@code Supported} as an ordinary guard.
    */
   private static Optional<String> whyNoViolation(
-      CrossCheck.Result theirs, ValidatedRun ours, Spec spec, List<TraceEvent> events) {
+      TlcVerdict theirs, ValidatedRun ours, Spec spec, List<TraceEvent> events) {
     if (theirs.verdict() != Verdict.VIOLATED) {
       return Optional.empty();
     }
@@ -184,15 +184,6 @@ final class TlcAnalysis {
     return spec instanceof SpecWithLatitude wider && wider.concerns(next)
         ? Optional.of("line " + next.line() + " uses latitude, and TLC has the strict spec")
         : Optional.empty();
-  }
-
-  private static CrossCheck.Result inconclusive(CrossCheck.Result theirs, String reason) {
-    return new CrossCheck.Result(
-        Verdict.INCONCLUSIVE,
-        theirs.matched(),
-        Optional.of(reason),
-        theirs.emission(),
-        theirs.tlc());
   }
 
   /** Describes TLC's verdict, which does not contradict {@code ours}. */

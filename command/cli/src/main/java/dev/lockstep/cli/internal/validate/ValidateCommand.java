@@ -21,8 +21,8 @@ import dev.lockstep.logcheck.internal.ValidationJson;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.logcheck.internal.ValidationResult;
 import dev.lockstep.logcheck.internal.ValidationText;
-import dev.lockstep.report.Report;
 import dev.lockstep.report.internal.ViewSettings;
+import dev.lockstep.report.internal.log.ValidationPage;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -249,7 +249,7 @@ public final class ValidateCommand implements Callable<Integer> {
     output.phases().begin(PhaseTracker.REPORTING);
     boolean isWritten = false;
     if (report.isPresent()) {
-      Report page = result.report();
+      ValidationPage page = result.report();
       isWritten = output.save(report.get(), () -> page.write(report.get()));
     }
     writeJUnit(result.logs(), names);

@@ -8,30 +8,24 @@ import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.history.HistoryException;
 import dev.lockstep.history.HistoryVerdict;
 import dev.lockstep.history.internal.log.HistoryLog;
-import dev.lockstep.history.internal.verdict.GuessCheck;
 import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.AnomalyKind;
 import dev.lockstep.history.transaction.Isolation;
-import dev.lockstep.history.transaction.IsolationChecker;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.transaction.Levels;
 import dev.lockstep.history.transaction.Transaction;
+import dev.lockstep.history.transaction.internal.IsolationEngine;
+import dev.lockstep.history.transaction.internal.IsolationEngine.Checked;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Checks isolation, and turns the result into a report with text and JSON. This class runs the
- * {@link GuessCheck} itself, because an {@link Isolation} does not say whether a guess or a budget
- * made it inconclusive.
- */
+/** Checks isolation, and turns the result into a report with text and JSON. */
 final class IsolationReport {
 
   private final Isolation found;
@@ -39,22 +33,12 @@ final class IsolationReport {
   private final List<String> lines = new ArrayList<>();
   private final ObjectNode json = JsonNodeFactory.instance.objectNode();
 
-  private IsolationReport(Isolation asRead, Optional<String> guess) throws InterruptedException {
+  private IsolationReport(Isolation found, ResultCode reasonCode) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    reasonCode = guess.isEmpty() ? ResultCode.BUDGET_EXHAUSTED : ResultCode.AMBIGUOUS_LOG;
-    found =
-        guess.isEmpty()
-            ? asRead
-            : new Isolation(
-                HistoryVerdict.INCONCLUSIVE,
-                asRead.transactions(),
-                asRead.committed(),
-                List.of(),
-                Map.of(),
-                List.of(),
-                guess);
+    this.found = found;
+    this.reasonCode = reasonCode;
   }
 
   /** Checks one isolation level, and returns the report. */
@@ -65,47 +49,27 @@ final class IsolationReport {
       List<AllowedAnomaly> anomalies,
       Budget budget)
       throws HistoryException, InterruptedException {
-    long started = System.nanoTime();
-    IsolationChecker checker = checker(items, level, anomalies, budget);
-    Isolation asRead = checker.check(log.history());
-    Optional<String> guess =
-        GuessCheck.findDecisiveGuess(
-            asRead.verdict(),
-            log,
-            other ->
-                checker(items, level, anomalies, remaining(budget, started))
-                    .check(other.history())
-                    .verdict());
-    IsolationReport report = new IsolationReport(asRead, guess);
+    IsolationEngine engine = engine(items, level, anomalies, budget);
+    Checked<Isolation> checked = engine.check(log);
+    IsolationReport report = new IsolationReport(checked.found(), checked.reasonCode());
     List<String> allowed = anomalies.stream().map(AllowedAnomaly::name).toList();
     report.json.put("consistency", level.word());
     allowed.forEach(report.json.putArray("allowed")::add);
     report.addAnomalies(
         anomaly ->
-            checker.forbids(anomaly) ? "" : level.excludes(anomaly) ? "--allow" : level.word());
+            engine.forbids(anomaly) ? "" : level.excludes(anomaly) ? "--allow" : level.word());
     String exceptions = allowed.isEmpty() ? "" : " except for " + String.join(" and ", allowed);
     List<String> warnings =
-        report.found.verdict() == HistoryVerdict.HOLDS
-            ? checker.warnings(log.history())
-            : List.of();
+        report.found.verdict() == HistoryVerdict.HOLDS ? engine.warnings(log.history()) : List.of();
     return report.finish(level.word() + exceptions, warnings);
   }
 
   /** Returns the report with the verdicts of all isolation levels. */
   static HistoryReport of(HistoryLog log, Items items, Budget budget)
       throws HistoryException, InterruptedException {
-    long started = System.nanoTime();
-    Levels asRead = IsolationChecker.levels(items, log.history(), budget);
-    Map<IsolationLevel, HistoryVerdict> certain = new EnumMap<>(asRead.verdicts());
-    Optional<String> guess =
-        GuessCheck.withdrawGuessedVerdicts(
-            certain,
-            log,
-            other ->
-                IsolationChecker.levels(items, other.history(), remaining(budget, started))
-                    .verdicts());
-    IsolationReport report = new IsolationReport(asRead.isolation(), guess);
-    Levels levels = new Levels(certain, report.found);
+    Checked<Levels> checked = IsolationEngine.levels(items, log, budget);
+    Levels levels = checked.found();
+    IsolationReport report = new IsolationReport(levels.isolation(), checked.reasonCode());
     List<String> strongest = words(levels.strongest());
     strongest.forEach(report.json.putArray("strongest")::add);
     ObjectNode verdicts = report.json.putObject("levels");
@@ -122,22 +86,17 @@ final class IsolationReport {
     return report.finish(
         best + (strongest.isEmpty() ? "none" : String.join(" and ", strongest)),
         levels.strongest().equals(List.of(weakest))
-            ? new IsolationChecker(items, weakest, budget).warnings(log.history())
+            ? new IsolationEngine(items, weakest, budget).warnings(log.history())
             : List.of());
   }
 
-  private static IsolationChecker checker(
+  private static IsolationEngine engine(
       Items items, IsolationLevel level, List<AllowedAnomaly> allowed, Budget budget) {
-    IsolationChecker checker = new IsolationChecker(items, level, budget);
+    IsolationEngine engine = new IsolationEngine(items, level, budget);
     for (AllowedAnomaly anomaly : allowed) {
-      checker = checker.allowing(anomaly.kind(), anomaly.order());
+      engine = engine.allowing(anomaly.kind(), anomaly.order());
     }
-    return checker;
-  }
-
-  private static Budget remaining(Budget budget, long startedNanos) {
-    return new Budget(
-        budget.configurations(), budget.time().minusNanos(System.nanoTime() - startedNanos));
+    return engine;
   }
 
   private static List<String> words(List<IsolationLevel> levels) {
