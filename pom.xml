@@ -787,6 +787,8 @@
             <!-- The warning "path" is off because lockstep-junit has no classes of its own. -->
             <arg>-Xlint:all,-processing,-serial,-classfile,-options,-path</arg>
             <arg>${lint.option}</arg>
+            <!-- If this class is missing, as it is outside .ci/run and .ci/long, javac uses its own loader. -->
+            <arg>-XDprocloader=SharedLoader</arg>
             <!-- Without this option, each string concatenation generates classes when it first runs, which slows every start. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
