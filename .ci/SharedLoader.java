@@ -12,7 +12,9 @@ public final class SharedLoader extends ClassLoader {
 
   private static final Map<String, ClassLoader> LOADERS = new ConcurrentHashMap<>();
 
-  /** Creates a loader for one compilation. The option {@code -XDprocloader} makes javac call this. */
+  /**
+   * Creates a loader for one compilation. The option {@code -XDprocloader} makes javac call this.
+   */
   public SharedLoader(URL[] path, ClassLoader parent) {
     super(LOADERS.computeIfAbsent(Arrays.toString(path), key -> new URLClassLoader(path, parent)));
   }

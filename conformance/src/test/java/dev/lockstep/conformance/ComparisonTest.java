@@ -48,11 +48,13 @@ class ComparisonTest {
   private final SpecFiles files = Catalog.load().extract(PROTOCOL);
   private LoadedModel<Message> small;
   private Collection<NodeId> rm;
+  private ComparisonReport ofRightCode;
 
   @BeforeAll
   void load() throws Exception {
     small = LoadedModel.load(files, PROTOCOL.model("small"), BINDING);
     rm = small.constants().nodes("RM");
+    ofRightCode = compare(small.cluster(), Budget.UNLIMITED, 1);
   }
 
   @AfterAll
@@ -84,11 +86,10 @@ class ComparisonTest {
 
   @Test
   void every_action_of_the_spec_is_taken_and_counted() throws Exception {
-    ComparisonReport report = compare(small.cluster(), Budget.UNLIMITED, 1);
-    assertThat(report.neverTaken()).isEmpty();
-    assertThat(report.actions()).containsOnlyKeys(small.spec().actionLabels());
-    assertThat(report.actions().values().stream().mapToLong(Long::longValue).sum())
-        .isEqualTo(report.edges());
+    assertThat(ofRightCode.neverTaken()).isEmpty();
+    assertThat(ofRightCode.actions()).containsOnlyKeys(small.spec().actionLabels());
+    assertThat(ofRightCode.actions().values().stream().mapToLong(Long::longValue).sum())
+        .isEqualTo(ofRightCode.edges());
   }
 
   @Test
@@ -118,7 +119,6 @@ class ComparisonTest {
   @Test
   void counts_that_differ_from_the_pinned_ones_are_a_violation() throws Exception {
     Model pinned = small.model();
-    ComparisonReport comparison = compare(small.cluster(), Budget.UNLIMITED, 1);
     Model other =
         new Model(
             pinned.name(),
@@ -132,11 +132,11 @@ class ComparisonTest {
             pinned.property(),
             OptionalLong.of(12_961),
             pinned.total());
-    ConformanceReport report = new ConformanceReport(PROTOCOL.name(), other, comparison);
+    ConformanceReport report = new ConformanceReport(PROTOCOL.name(), other, ofRightCode);
     assertThat(report.verdict()).isEqualTo(Verdict.VIOLATED);
     assertThat(report.countMismatch())
         .contains("counted 12,960 distinct states, but 12,961 are pinned for TLC");
-    assertThat(new ConformanceReport(PROTOCOL.name(), pinned, comparison).verdict())
+    assertThat(new ConformanceReport(PROTOCOL.name(), pinned, ofRightCode).verdict())
         .isEqualTo(Verdict.HOLDS);
   }
 
@@ -190,6 +190,7 @@ class ComparisonTest {
   }
 
   @Test
+  @Tag("ci")
   void a_declared_latitude_is_reported_but_is_not_a_divergence() throws Exception {
     Latitude silence = new Latitude("RMAsk", "whoever waits may wait in silence");
     ComparisonReport comparison =

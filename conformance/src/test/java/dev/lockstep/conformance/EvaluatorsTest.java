@@ -6,6 +6,7 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
 import dev.lockstep.catalog.SpecFiles;
+import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
 import dev.lockstep.tlc.ActionFilter;
 import dev.lockstep.tlc.Configuration;
@@ -48,7 +49,7 @@ final class EvaluatorsTest {
     System.clearProperty(EAGER);
   }
 
-  @ProtocolTest(having = ProtocolTest.Having.SPEC)
+  @ProtocolTest(having = ProtocolTest.Having.SPEC, sampleFrom = Level.CI, from = Level.LONG)
   void both_evaluators_agree_along_a_random_walk(String name) throws Exception {
     Protocol protocol = Catalog.load().protocol(name);
     Model model = protocol.compared().stream().findFirst().orElse(protocol.models().getFirst());

@@ -9,6 +9,8 @@ import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
+import dev.lockstep.testing.Selection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
@@ -28,7 +30,7 @@ class WalkTest {
     Catalog catalog = Catalog.load();
     try (SpecFiles files = catalog.extract(catalog.protocol(name))) {
       assertThat(files.walks()).anyMatch(walk -> walk.model().conform());
-      for (WalkModel whole : files.walks()) {
+      for (WalkModel whole : walks(name, files)) {
         WalkModel walk =
             Level.current() == Level.LONG
                 ? whole
@@ -48,6 +50,12 @@ class WalkTest {
         assertThat(report.comparedSteps() > 0).as(title).isEqualTo(walk.model().conform());
       }
     }
+  }
+
+  /** Returns the walks of this build. Most protocols leave those without code to the long build. */
+  private static List<WalkModel> walks(String name, SpecFiles files) {
+    boolean all = Selection.current().protocols(Level.LONG).contains(name);
+    return files.walks().stream().filter(walk -> all || walk.model().conform()).toList();
   }
 
   @ParameterizedTest

@@ -37,7 +37,7 @@ class SimulatedLogsTest {
   private static final long EVENTS = Long.getLong("lockstep.events", 1_000);
 
   /** The three checks share one loaded spec, because loading costs as much as checking. */
-  @ProtocolTest(sampleFrom = Level.QUICK)
+  @ProtocolTest
   void simulated_logs_are_behaviours_of_the_plain_spec(String protocol, @TempDir Path folder)
       throws Exception {
     Subject<?> subject = Subjects.of(protocol, 3).orElseThrow();

@@ -16,8 +16,8 @@ public enum Level {
   LONG(Long.MAX_VALUE);
 
   /**
-   * The maximum number of states that TLC generates for a model of this level, including
-   * duplicates.
+   * The maximum number of states that TLC generates for a twin of this level, including duplicates.
+   * Other models may have half as many.
    */
   private final long maxStates;
 
@@ -50,7 +50,9 @@ public enum Level {
   }
 
   private boolean includes(Model model) {
-    return this == LONG || (model.time() == Model.Time.CI && states(model) <= maxStates);
+    // A twin may be the only test that a property can fail, so the limit is higher for twins.
+    long limit = model.kind() == Model.Kind.TWIN ? maxStates : maxStates / 2;
+    return this == LONG || (model.time() == Model.Time.CI && states(model) <= limit);
   }
 
   private static long states(Model model) {

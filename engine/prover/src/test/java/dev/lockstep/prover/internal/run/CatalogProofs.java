@@ -22,7 +22,9 @@ public final class CatalogProofs {
   private static final String EXAMPLE = "two-phase-commit";
   private static final String EXAMPLE_EXTENSION = "raft-read-index";
 
-  /** The protocols other than Raft's extensions whose proofs are too slow for the level ci. */
+  /**
+   * The protocols other than Raft and its extensions whose proofs are too slow for the level ci.
+   */
   private static final Set<String> SLOW =
       Set.of(
           "shard-migration",
@@ -101,6 +103,7 @@ public final class CatalogProofs {
 
   private static boolean isSlow(String name) {
     return SLOW.contains(name)
+        || name.equals("raft")
         || CATALOG.bases(CATALOG.protocol(name)).contains(CATALOG.protocol("raft"));
   }
 
