@@ -34,11 +34,20 @@ import dev.lockstep.history.History;
 import dev.lockstep.history.HistoryReader;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.check.AllowedAnomaly;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.internal.log.HistoryLog;
 import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.linearizability.LinearizabilityChecker;
 import dev.lockstep.history.model.Model;
+import dev.lockstep.history.session.Guarantee;
+import dev.lockstep.history.session.VersionOrder;
+import dev.lockstep.history.transaction.Anomaly;
+import dev.lockstep.history.transaction.AnomalyKind;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.workload.WorkloadChecker;
+import dev.lockstep.history.workload.internal.WorkloadEngine;
 import dev.lockstep.junit.FollowsSpec;
 import dev.lockstep.junit.SpecTest;
 import dev.lockstep.logcheck.internal.LogValidation;
@@ -74,6 +83,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -128,6 +138,10 @@ final class OneVerdictTest {
       """;
 
   private static final String LAMP = "src/test/resources/one-verdict/Lamp.tla";
+
+  private static final String WRITE_SKEW =
+      "0 txn [[:r :x nil] [:append :y 1]] = [[:r :x []] [:append :y 1]];"
+          + " 1 txn [[:r :y nil] [:append :x 1]] = [[:r :y []] [:append :x 1]]";
 
   /** A warning that no row has. */
   private static final String OTHER_CODE = "no-kill";
@@ -475,18 +489,108 @@ final class OneVerdictTest {
     assertTestBed(found, bed);
   }
 
-  private static Assessment assertHistory(String expected, Path log) throws Exception {
-    HistoryRequest.Builder request = HistoryRequest.linearizability(Model.REGISTER);
+  @ParameterizedTest
+  @CsvSource({"SNAPSHOT_ISOLATION, HOLDS", "SERIALIZABLE, VIOLATED"})
+  void an_isolation_level_has_one_verdict(IsolationLevel level, String expected) throws Exception {
+    assertHistoryCheck(
+        expected,
+        HistoryRequest.isolation(Items.LISTS, level, List.of()),
+        HistoryCheck.ofIsolation(Items.LISTS, level),
+        "--model=list-append --consistency=" + level.word(),
+        operations(WRITE_SKEW));
+  }
+
+  @Test
+  void an_allowed_anomaly_has_one_verdict() throws Exception {
+    AllowedAnomaly skew = new AllowedAnomaly("G2-item", AnomalyKind.G2, Anomaly.Order.NONE);
+    assertHistoryCheck(
+        "HOLDS",
+        HistoryRequest.isolation(Items.LISTS, IsolationLevel.SERIALIZABLE, List.of(skew)),
+        HistoryCheck.ofIsolation(Items.LISTS, IsolationLevel.SERIALIZABLE, AnomalyKind.G2),
+        "--model=list-append --allow=G2-item",
+        operations(WRITE_SKEW));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, HOLDS", "1, HOLDS HIDDEN_WRITE_CYCLE", "9, VIOLATED"})
+  void the_strongest_level_has_one_verdict(int read, String expected) throws Exception {
+    assertHistoryCheck(
+        expected,
+        HistoryRequest.strongestLevel(Items.REGISTERS),
+        HistoryCheck.ofStrongestIsolation(Items.REGISTERS),
+        "--model=rw-register --strongest",
+        operations(
+            "0 txn [[:w :x 1] [:w :x 2] [:w :y 1]] = nil; 1 txn [[:w :x 3] [:w :y 2]] = nil;"
+                + (" 2 txn [[:r :x nil]] = [[:r :x " + read + "]]")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "READ_YOUR_WRITES, ANY, HOLDS",
+    "READ_YOUR_WRITES, VALUES, VIOLATED",
+    "MONOTONIC_READS, VALUES, HOLDS"
+  })
+  void a_session_has_one_verdict(Guarantee guarantee, VersionOrder versions, String expected)
+      throws Exception {
+    assertHistoryCheck(
+        expected,
+        HistoryRequest.sessions(Set.of(guarantee), versions),
+        HistoryCheck.ofSessions(versions, guarantee),
+        "--model=sessions --guarantees=" + guarantee.option() + " --version-order=" + versions,
+        operations("0 write 1 = 1; 1 write 2 = 2; 1 read nil = 1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0 add 1 = 1; 1 read nil = [1], HOLDS",
+    "0 add 1 = 1; 1 read nil = [], VIOLATED",
+    "1 read nil = []; 0 add 1 = 1, INCONCLUSIVE UNDECIDED_WORKLOAD"
+  })
+  void a_workload_has_one_verdict(String history, String expected) throws Exception {
+    assertHistoryCheck(
+        expected,
+        HistoryRequest.workload(WorkloadEngine.eventualSet()),
+        HistoryCheck.ofWorkload(WorkloadChecker.eventualSet()),
+        "--model=eventual-set",
+        operations(history));
+  }
+
+  /** Writes a history of operations that do not overlap, each as "process f argument = result". */
+  private Path operations(String operations) throws IOException {
+    return Files.writeString(
+        folder.resolve("history.edn"),
+        operations.replaceAll(
+            "(\\d) (\\w+) ([^=]+) = ([^;]+)(; )?",
+            """
+            {:process $1 :type :invoke :f :$2 :value $3}
+            {:process $1 :type :ok :f :$2 :value $4}
+            """));
+  }
+
+  private static Assessment assertHistoryCheck(
+      String expected, HistoryRequest.Builder request, HistoryCheck check, String options, Path log)
+      throws Exception {
     Assessment found = assertRequest(expected, strict -> request.strict(strict).build().check(log));
-    assertCommand(found, "history", "--model=register", log.toString());
-    HistoryCheck register = HistoryCheck.of(Model.REGISTER);
-    assertApi(found, register.check(log));
-    assertApi(found.strict(Strictness.STRICT), register.strict().check(log));
+    assertCommand(
+        found,
+        "history",
+        Stream.concat(Stream.of(options.split(" ", -1)), Stream.of(log.toString()))
+            .toArray(String[]::new));
+    assertApi(found, check.check(log));
+    assertApi(found.strict(Strictness.STRICT), check.strict().check(log));
     if (isOnlyWarned(found)) {
       assertApi(
           found,
-          register.strict(Diagnostic.codes(found.warnings()).toArray(String[]::new)).check(log));
+          check.strict(Diagnostic.codes(found.warnings()).toArray(String[]::new)).check(log));
     }
+    return found;
+  }
+
+  private static Assessment assertHistory(String expected, Path log) throws Exception {
+    HistoryRequest.Builder request = HistoryRequest.linearizability(Model.REGISTER);
+    Assessment found =
+        assertHistoryCheck(
+            expected, request, HistoryCheck.of(Model.REGISTER), "--model=register", log);
 
     History read = HistoryReader.read(log, Keys.FIELD);
     History copy =

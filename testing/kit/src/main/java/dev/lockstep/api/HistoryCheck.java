@@ -9,22 +9,37 @@ import dev.lockstep.design.internal.Definition;
 import dev.lockstep.design.internal.Failures;
 import dev.lockstep.design.internal.LogChecker;
 import dev.lockstep.design.internal.LogTemplate;
+import dev.lockstep.history.internal.check.AllowedAnomaly;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.history.linearizability.Budget;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
+import dev.lockstep.history.session.Guarantee;
+import dev.lockstep.history.session.VersionOrder;
+import dev.lockstep.history.transaction.Anomaly;
+import dev.lockstep.history.transaction.AnomalyKind;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.workload.WorkloadChecker;
+import dev.lockstep.history.workload.internal.WorkloadEngine;
 import dev.lockstep.sequential.internal.SpecModels;
 import dev.lockstep.timeline.internal.HistoryPage;
 import java.lang.ref.Reference;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check that histories of concurrent clients are linearizable, as in {@code lockstep history}.
- * The sequential model is built in, written in Java, or {@linkplain Design#histories a spec}.
+ * A check of the histories of concurrent clients, as in {@code lockstep history}. It checks
+ * linearizability, the isolation of transactions, session guarantees or the rule of a workload. For
+ * linearizability, the sequential model is built in, written in Java, or {@linkplain
+ * Design#histories a spec}.
  *
  * <pre>{@code
  * HistoryCheck.of(Model.QUEUE).check(Path.of("history.ndjson")).assertHolds();
@@ -45,12 +60,12 @@ public final class HistoryCheck {
     this.logs = logs;
   }
 
-  /** Returns the check for a built-in model, whose objects are initially empty or null. */
+  /** Returns the check of linearizability for a built-in model, whose objects start empty or null. */
   public static HistoryCheck of(Model model) {
     return new HistoryCheck(model.word(), null, () -> HistoryRequest.linearizability(model));
   }
 
-  /** Returns the check for a model in Java. */
+  /** Returns the check of linearizability for a model in Java. */
   public static HistoryCheck of(ObjectModel<?> model) {
     return new HistoryCheck("object", null, () -> HistoryRequest.linearizability(model));
   }
@@ -64,6 +79,50 @@ public final class HistoryCheck {
             design.timeLimit().orElse(Budget.DEFAULT.time()));
     return new HistoryCheck(
         design.title(), logs, () -> models.get().request().budget(budget).strict(design.strict()));
+  }
+
+  /**
+   * Returns the check that transactions have an isolation level. To record a transaction, {@link
+   * ClientHistory#call} takes its steps, and the body returns them with the values that were read.
+   *
+   * @param allowed the anomalies to tolerate, as with {@code --allow}. Allowing a kind of cycle also
+   *     allows all milder kinds
+   */
+  public static HistoryCheck ofIsolation(
+      Items items, IsolationLevel level, AnomalyKind... allowed) {
+    List<AllowedAnomaly> anomalies =
+        Stream.of(allowed)
+            .map(kind -> new AllowedAnomaly(kind.word(), kind, Anomaly.Order.NONE))
+            .toList();
+    return new HistoryCheck(
+        level.word(), null, () -> HistoryRequest.isolation(items, level, anomalies));
+  }
+
+  /**
+   * Returns a check of all isolation levels, whose text names the strongest that hold. It is
+   * violated only if no level holds, so a test should assert {@link #ofIsolation} instead.
+   */
+  public static HistoryCheck ofStrongestIsolation(Items items) {
+    return new HistoryCheck("isolation", null, () -> HistoryRequest.strongestLevel(items));
+  }
+
+  /** Returns the check of these session guarantees, or of all four if none is given. */
+  public static HistoryCheck ofSessions(VersionOrder versions, Guarantee... guarantees) {
+    Set<Guarantee> chosen = Set.copyOf(List.of(guarantees));
+    return new HistoryCheck("sessions", null, () -> HistoryRequest.sessions(chosen, versions));
+  }
+
+  /** Returns the check of a workload's rule, such as {@link WorkloadChecker#uniqueIds}. */
+  public static HistoryCheck ofWorkload(WorkloadChecker workload) {
+    return new HistoryCheck("workload", null, () -> HistoryRequest.workload(engineOf(workload)));
+  }
+
+  private static WorkloadEngine engineOf(WorkloadChecker workload)
+      throws ReflectiveOperationException {
+    // The checker is in another package, and a public accessor would expose an internal type.
+    Field engine = WorkloadChecker.class.getDeclaredField("engine");
+    engine.setAccessible(true);
+    return (WorkloadEngine) engine.get(workload);
   }
 
   /** Returns a check that is inconclusive if it would hold with a warning. */
@@ -83,7 +142,10 @@ public final class HistoryCheck {
     return new HistoryCheck(title, logs, () -> request.call().strict(strictness));
   }
 
-  /** Returns a check that is inconclusive if a history needs more than this positive time. */
+  /**
+   * Returns a check that is inconclusive if the search for a history needs more than this positive
+   * time. Like {@code --budget-seconds}, it does not limit the checks of sessions and workloads.
+   */
   public HistoryCheck withTimeLimit(Duration limit) {
     Design.require(limit.isPositive(), "the time limit must be positive, but is " + limit);
     return new HistoryCheck(title, logs, () -> request.call().timeLimit(limit));

@@ -1,0 +1,90 @@
+package dev.lockstep.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.history.session.VersionOrder;
+import dev.lockstep.history.transaction.IsolationChecker.Items;
+import dev.lockstep.history.transaction.IsolationLevel;
+import dev.lockstep.history.workload.WorkloadChecker;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests the recording of transactions, sessions and workloads. */
+final class HistoryCheckTest {
+  private static final HistoryCheck SERIALIZABLE =
+      HistoryCheck.ofIsolation(Items.REGISTERS, IsolationLevel.STRICT_SERIALIZABLE);
+  private static final HistoryCheck SESSIONS = HistoryCheck.ofSessions(VersionOrder.ANY);
+  private static final List<?> READ = List.of(List.of("r", "x", Optional.empty()));
+
+  @Test
+  void recorded_transactions_are_checked() {
+    SERIALIZABLE.strict().record(history -> writeTwiceAndRead(history, 2)).assertHolds();
+    Result stale = SERIALIZABLE.record(history -> writeTwiceAndRead(history, 1));
+
+    stale.assertViolated();
+    assertThat(stale.toString()).contains("strict-serializable, 3 transactions", "G-single");
+    assertThat(stale.report().orElseThrow()).content().contains("G-single");
+  }
+
+  @Test
+  void the_text_names_the_strongest_level() {
+    Result result =
+        HistoryCheck.ofStrongestIsolation(Items.REGISTERS)
+            .record(history -> writeTwiceAndRead(history, 2));
+
+    assertThat(result.toString()).contains("holds (strongest: strict-serializable,");
+  }
+
+  @Test
+  void a_transaction_must_return_what_it_has_read() {
+    assertThatThrownBy(() -> SERIALIZABLE.record(history -> history.run("txn", READ, () -> {})))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("must contain the values that were read");
+  }
+
+  @Test
+  void a_recorded_session_is_checked() {
+    SESSIONS.strict().record(history -> writeAndRead(history, Optional.of(1))).assertHolds();
+    Result stale = SESSIONS.record(history -> writeAndRead(history, Optional.empty()));
+
+    stale.assertViolated();
+    assertThat(stale.toString()).contains("read your writes is violated");
+    assertThat(stale.report().orElseThrow()).content().contains("read your writes");
+  }
+
+  @Test
+  void a_recorded_workload_is_checked() {
+    HistoryCheck bank =
+        HistoryCheck.ofWorkload(WorkloadChecker.bank(Optional.empty(), Set.of("0", "1"), false));
+
+    bank.strict().record(history -> transfer(history, 3)).assertHolds();
+    Result lost = bank.record(history -> transfer(history, 0));
+
+    lost.assertViolated();
+    assertThat(lost.toString()).contains("the balances add up to 7, not to 10");
+    assertThat(lost.report().orElseThrow()).content().contains("wrong-total");
+  }
+
+  private static void writeTwiceAndRead(ClientHistory history, int seen) {
+    for (int value = 1; value <= 2; value++) {
+      List<?> write = List.of(List.of("w", "x", value));
+      history.call("txn", write, () -> write);
+    }
+    history.call("txn", READ, () -> List.of(List.of("r", "x", seen)));
+  }
+
+  private static void writeAndRead(ClientHistory history, Optional<Integer> seen) {
+    history.run("write", 1, () -> {});
+    history.call("read", null, () -> seen);
+  }
+
+  private static void transfer(ClientHistory history, int received) {
+    history.call("read", null, () -> Map.of(0, 10, 1, 0));
+    history.run("transfer", Map.of("from", 0, "to", 1, "amount", 3), () -> {});
+    history.call("read", null, () -> Map.of(0, 7, 1, received));
+  }
+}
