@@ -28,7 +28,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-histories</artifactId>
+      <artifactId>lockstep-kit</artifactId>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>

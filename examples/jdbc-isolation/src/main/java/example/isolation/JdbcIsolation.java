@@ -1,20 +1,14 @@
 package example.isolation;
 
-import dev.lockstep.history.HistoryException;
-import dev.lockstep.history.HistoryReader;
-import dev.lockstep.history.Keys;
-import dev.lockstep.history.transaction.Anomaly;
-import dev.lockstep.history.transaction.IsolationChecker;
+import dev.lockstep.api.HistoryCheck;
+import dev.lockstep.api.Result;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
-import dev.lockstep.history.transaction.IsolationLevel;
-import dev.lockstep.history.transaction.Levels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.List;
 
 /**
  * Records a history for each isolation setting of a database, and prints the isolation levels that
@@ -41,7 +35,7 @@ public final class JdbcIsolation {
   private JdbcIsolation() {}
 
   /** Runs the example. The arguments are a seed and a JDBC URL, both optional. */
-  public static void main(String[] arguments) throws IOException, HistoryException {
+  public static void main(String[] arguments) throws IOException {
     if (arguments.length > 2 || (arguments.length > 0 && !arguments[0].matches("-?\\d{1,18}"))) {
       System.err.println("usage: run [SEED [JDBC-URL]]");
       System.exit(2);
@@ -53,10 +47,8 @@ public final class JdbcIsolation {
     try (Connection database = DriverManager.getConnection(url)) {
       for (Setting setting : Setting.values()) {
         boolean supported = database.getMetaData().supportsTransactionIsolationLevel(setting.code);
-        System.out.printf(
-            "%-17s %s%n",
-            setting,
-            supported ? describe(measure(url, setting, seed, folder)) : "is not supported");
+        System.out.println(
+            supported ? measure(url, setting, seed, folder) : setting + " is not supported");
       }
     } catch (SQLException e) {
       System.err.println("the database failed: " + e.getMessage());
@@ -65,22 +57,10 @@ public final class JdbcIsolation {
     }
   }
 
-  static Levels measure(String url, Setting setting, long seed, Path folder)
-      throws SQLException, IOException, HistoryException {
+  static Result measure(String url, Setting setting, long seed, Path folder)
+      throws SQLException, IOException {
     Path file = folder.resolve(setting + ".ndjson");
     Files.write(file, Workload.run(url, setting.code, seed));
-    return IsolationChecker.levels(Items.LISTS, HistoryReader.read(file, Keys.FIELD));
-  }
-
-  private static String describe(Levels levels) {
-    List<String> met = levels.strongest().stream().map(IsolationLevel::word).toList();
-    List<String> shown =
-        levels.isolation().anomalies().stream().map(Anomaly::name).distinct().toList();
-    return "%s committed, meets %s%s%s"
-        .formatted(
-            levels.isolation().committed(),
-            met.isEmpty() ? "no level" : String.join(" and ", met),
-            shown.isEmpty() ? "" : "; shows " + String.join(", ", shown),
-            levels.isolation().exhausted().map(reason -> "; " + reason).orElse(""));
+    return HistoryCheck.ofStrongestIsolation(Items.LISTS).check(file);
   }
 }

@@ -2,10 +2,7 @@ package example.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.history.transaction.Anomaly;
-import dev.lockstep.history.transaction.AnomalyKind;
-import dev.lockstep.history.transaction.IsolationLevel;
-import dev.lockstep.history.transaction.Levels;
+import dev.lockstep.api.Result;
 import example.isolation.JdbcIsolation.Setting;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -19,18 +16,17 @@ class JdbcIsolationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "READ_UNCOMMITTED, READ_UNCOMMITTED, G1A",
-    "READ_COMMITTED, STRONG_READ_COMMITTED, LOST_UPDATE",
-    "REPEATABLE_READ, STRONG_SNAPSHOT_ISOLATION, WRITE_SKEW",
-    "SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION, WRITE_SKEW"
+    "READ_UNCOMMITTED, read-uncommitted, G1a",
+    "READ_COMMITTED, strong-read-committed, lost update",
+    "REPEATABLE_READ, strong-snapshot-isolation, write skew",
+    "SERIALIZABLE, strong-snapshot-isolation, write skew"
   })
   void each_isolation_setting_of_h2_gives_the_expected_level(
-      Setting setting, IsolationLevel level, AnomalyKind shown, @TempDir Path folder)
-      throws Exception {
-    Levels levels = JdbcIsolation.measure(JdbcIsolation.H2, setting, SEED, folder);
+      Setting setting, String level, String anomaly, @TempDir Path folder) throws Exception {
+    Result result = JdbcIsolation.measure(JdbcIsolation.H2, setting, SEED, folder);
 
-    assertThat(levels.strongest()).containsExactly(level);
-    assertThat(levels.isolation().anomalies()).extracting(Anomaly::kind).contains(shown);
+    result.assertHolds();
+    assertThat(result.toString()).contains("(strongest: " + level + ",", "\n  " + anomaly + " (");
   }
 
   @Test

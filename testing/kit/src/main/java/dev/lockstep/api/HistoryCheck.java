@@ -60,7 +60,9 @@ public final class HistoryCheck {
     this.logs = logs;
   }
 
-  /** Returns the check of linearizability for a built-in model, whose objects start empty or null. */
+  /**
+   * Returns the check of linearizability for a built-in model, whose objects start empty or null.
+   */
   public static HistoryCheck of(Model model) {
     return new HistoryCheck(model.word(), null, () -> HistoryRequest.linearizability(model));
   }
@@ -85,8 +87,8 @@ public final class HistoryCheck {
    * Returns the check that transactions have an isolation level. To record a transaction, {@link
    * ClientHistory#call} takes its steps, and the body returns them with the values that were read.
    *
-   * @param allowed the anomalies to tolerate, as with {@code --allow}. Allowing a kind of cycle also
-   *     allows all milder kinds
+   * @param allowed the anomalies to tolerate, as with {@code --allow}. Allowing a kind of cycle
+   *     also allows all milder kinds
    */
   public static HistoryCheck ofIsolation(
       Items items, IsolationLevel level, AnomalyKind... allowed) {
