@@ -413,7 +413,7 @@ class ArchitectureTest {
             call ->
                 call.getOriginOwner()
                     .getName()
-                    .matches("dev\\.lockstep\\.(cli|junit|testbed|cluster)\\..*"));
+                    .matches("dev\\.lockstep\\.(cli|site|junit|testbed|cluster)\\..*"));
   }
 
   @Test
@@ -451,10 +451,9 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** The site still validates its scenarios through the released classes. */
   @Test
   void no_check_draws_its_runs_through_the_released_report() {
-    assertThat(callers(CLASSES.get(Report.class), "draw|add")).containsOnly("RunPage");
+    assertThat(callers(CLASSES.get(Report.class), "draw|add")).isEmpty();
   }
 
   @Test
@@ -507,14 +506,7 @@ class ArchitectureTest {
   @Test
   void a_conclusion_is_converted_only_for_a_released_method() {
     assertThat(callers(CLASSES.get(Conclusion.class), "toResult|toEngineResult"))
-        .containsOnly(
-            "Conclusion",
-            "LoadedCheck",
-            "ReleasedSearch",
-            "PinnedCheck",
-            "CrossCheck",
-            "TlcLayer",
-            "ModelCheckCache");
+        .containsOnly("Conclusion", "LoadedCheck", "ReleasedSearch", "PinnedCheck", "CrossCheck");
     assertThat(callers(CLASSES.get(ModelChecker.class), "check|search"))
         .containsOnly("ModelChecker", "WalkReport");
     assertThat(callers(CLASSES.get(CrossCheck.class), "check")).isEmpty();

@@ -2,10 +2,10 @@ package dev.lockstep.mutants;
 
 import dev.lockstep.conformance.Budget;
 import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.util.OptionalInt;
@@ -29,22 +29,19 @@ public final class TlcLayer implements KillLayer {
         ModelChecker.Options.deterministic()
             .withBudget(budget.maxTime())
             .withFingerprintBytes(1L << 25);
-    Result result;
     try {
-      result =
+      return finding(
           Checker.search(
-                  subject.model().source(),
-                  CheckRequest.builder().options(options).flags(Flag.TRUSTED_REDUCTION).build())
-              .toResult();
+              subject.model().source(),
+              CheckRequest.builder().options(options).flags(Flag.TRUSTED_REDUCTION).build()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while TLC was checking", e);
     }
-    return finding(result);
   }
 
   /** Converts the result of model checking into a finding. */
-  static Finding finding(Result result) {
+  static Finding finding(Conclusion result) {
     return new Finding(
         result.verdict() == Verdict.VIOLATED,
         result.elapsed(),

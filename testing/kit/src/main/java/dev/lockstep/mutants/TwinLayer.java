@@ -3,6 +3,7 @@ package dev.lockstep.mutants;
 import dev.lockstep.conformance.Budget;
 import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.result.Conclusion;
 
 /**
  * A mutation testing check (a {@link KillLayer}) that runs TLC on the mutant's weak twin. The weak
@@ -49,6 +50,6 @@ public final class TwinLayer implements KillLayer {
     if (subject.mutant().isEmpty() || subject.mutant().get().twin().isEmpty()) {
       return KillMatrix.NO_FINDING;
     }
-    return TlcLayer.finding(checks.of(subject.mutant().get().twin().get()));
+    return TlcLayer.finding(Conclusion.of(checks.of(subject.mutant().get().twin().get())));
   }
 }

@@ -9,8 +9,8 @@ import dev.lockstep.check.internal.PinnedComparison;
 import dev.lockstep.kit.internal.Tasks;
 import dev.lockstep.tlc.Engine;
 import dev.lockstep.tlc.ModelChecker;
-import dev.lockstep.tlc.ModelChecker.Result;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -61,9 +61,9 @@ final class ModelCheckCache {
   }
 
   /** Returns TLC's result for the twin of this name. */
-  Result ofTwin(String name) throws SpecException {
+  Conclusion ofTwin(String name) throws SpecException {
     try {
-      return of(files.protocol().model(name)).result().toResult();
+      return of(files.protocol().model(name)).result();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while TLC was checking", e);

@@ -24,7 +24,6 @@ import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.mutants.NoEffectException;
 import dev.lockstep.mutants.TlcLayer;
-import dev.lockstep.mutants.TwinLayer;
 import dev.lockstep.simulation.HistoryLayer;
 import dev.lockstep.simulation.SimulationLayer;
 import dev.lockstep.simulation.Subject;
@@ -478,7 +477,7 @@ public final class Verification {
                         ? List.of(comparison, invariants, simulation, traces, new TlcLayer())
                         : List.of(
                             comparison,
-                            new TwinLayer(checks::ofTwin),
+                            new CachedTwinLayer(checks),
                             invariants,
                             simulation,
                             traces),

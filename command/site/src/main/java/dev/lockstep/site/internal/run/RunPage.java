@@ -4,13 +4,12 @@ import dev.lockstep.catalog.Catalog;
 import dev.lockstep.catalog.Diagram;
 import dev.lockstep.catalog.Model;
 import dev.lockstep.catalog.Protocol;
-import dev.lockstep.corpus.LogReport;
-import dev.lockstep.corpus.LogValidator;
-import dev.lockstep.mapping.Mapping;
-import dev.lockstep.report.Report;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.corpus.internal.RunValidator;
+import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.report.Story;
+import dev.lockstep.report.internal.log.ValidationPage;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.search.SearchOptions;
 import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.site.internal.project.RelativeLinks;
 import dev.lockstep.site.internal.project.SiteMap;
@@ -20,8 +19,10 @@ import dev.lockstep.tlc.Verdict;
 import dev.lockstep.trace.TraceException;
 import dev.lockstep.validation.Reason;
 import dev.lockstep.validation.RunSpecs;
+import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -146,24 +147,26 @@ public record RunPage(
       throws SpecException, TraceException, IOException {
     Optional<Diagram> diagram = protocol.diagram();
     try (RunSpecs specs = RunSpecs.of(source, diagram)) {
-      Report report = new Report(specs);
-      report.tell(new Story(name, about, Optional.empty(), links(protocol), remarks));
-      LogReport read =
-          new LogValidator(
-                  specs, Mapping.NONE, SearchOptions.DEFAULT.withPaths().withInvariants(true))
-              .validate(
-                  name,
-                  () -> log,
-                  run -> {
-                    report.draw(name, run);
-                    return true;
-                  });
-      if (read.error().isPresent()) {
-        throw read.error().get();
+      ValidationRequest request = ValidationRequest.of(specs).logs(List.of(Path.of(file))).build();
+      List<ValidatedRun> runs = new ArrayList<>();
+      // The scenario has already been played, so its events come from memory and not from the file.
+      Optional<TraceException> error =
+          new RunValidator(
+                  specs,
+                  request.mapping(),
+                  request.search().withPaths(),
+                  Optional.empty(),
+                  /* reportsSpecErrors= */ false)
+              .validate(name, () -> log, runs::add);
+      if (error.isPresent()) {
+        throw error.get();
       }
-      report.add(read);
+      ValidationPage report = new ValidationPage(specs, Diagnostic::text);
+      report.tell(new Story(name, about, Optional.empty(), links(protocol), remarks));
+      report.draw(name, runs.getFirst());
+      report.add(name, runs, List.of());
       report.write(target);
-      return read.runs().getFirst().validation().stopped().stream()
+      return runs.getFirst().stopped().stream()
           .noneMatch(stop -> stop.reason() instanceof Reason.InitialStateImpossible);
     }
   }
