@@ -149,6 +149,38 @@ class ForeignKeysOffTest {
     assertBookingsAndKeyAreStored();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"fts4", "fts5"})
+  void a_full_text_index_stays_whole(String module) throws SQLException {
+    sql.executeUpdate(
+        """
+        CREATE VIRTUAL TABLE notes USING %s(a); PRAGMA foreign_keys = OFF; INSERT INTO notes VALUES ('one');
+        PRAGMA foreign_keys = ON; INSERT INTO notes VALUES ('one two')
+        """
+            .formatted(module));
+    connection.commit();
+
+    assertThat(text(connection, "SELECT COUNT(*) FROM notes WHERE a MATCH 'one'")).isEqualTo("2");
+    assertThat(text(connection, "PRAGMA integrity_check")).isEqualTo("ok");
+  }
+
+  @Test
+  void a_statement_that_deletes_the_orphans_deletes_no_other_rows() throws SQLException {
+    String deleteOrphans =
+        "WITH o AS (SELECT rowid FROM \"pragma_foreign_key_check\"('%s')) DELETE FROM %1$s WHERE rowid IN o";
+    sql.executeUpdate(
+        """
+        PRAGMA foreign_keys = OFF; CREATE TABLE card (id INTEGER PRIMARY KEY, a REFERENCES account);
+        CREATE TABLE payment (c REFERENCES card ON DELETE CASCADE);
+        INSERT INTO card VALUES (1, 3); INSERT INTO payment VALUES (1)
+        """);
+
+    assertThat(sql.executeUpdate(deleteOrphans.formatted("card"))).isEqualTo(1);
+    assertThat(sql.executeUpdate(deleteOrphans.formatted("payment"))).isEqualTo(1);
+    sql.execute(ORPHAN);
+    connection.commit();
+  }
+
   @Test
   void an_open_query_survives_the_first_change() throws SQLException {
     sql.execute(OFF);

@@ -56,6 +56,9 @@ final class ForeignKeys {
   /** The schemas that the connection has loaded without their keys, or null if none is hidden. */
   private volatile @Nullable List<String> hidden;
 
+  /** Whether the hidden keys have lost only their actions, so that a statement can list them. */
+  private boolean keepsReferences;
+
   /** Whether the statements that run now are this class's own. */
   private boolean isWorking;
 
@@ -95,14 +98,16 @@ final class ForeignKeys {
       return work.run();
     }
     String masked = SqliteText.mask(sql);
-    boolean readsKeys = SqliteText.READS_KEYS.matcher(masked).find();
-    if (isOff && !readsKeys && SqliteText.CHANGE.matcher(masked).lookingAt()) {
-      if (hidden == null && !asOwn(this::tryTurnOff)) {
+    boolean readsKeys = SqliteText.READS_KEYS.matcher(sql).find();
+    boolean isChange = SqliteText.CHANGE.matcher(masked).lookingAt();
+    if (isOff && isChange) {
+      if ((hidden == null || keepsReferences != readsKeys) && !asOwn(this::tryTurnOff)) {
+        keepsReferences = readsKeys;
         hidden = asOwn(() -> atomically(() -> hide(allSchemas(), timeout)));
       }
       return work.run();
     }
-    if (readsKeys || !SqliteText.INERT.matcher(masked).lookingAt()) {
+    if (isChange || readsKeys || !SqliteText.INERT.matcher(masked).lookingAt()) {
       try {
         show();
       } catch (SQLException e) {
@@ -132,7 +137,9 @@ final class ForeignKeys {
     List<String> schemas = hidden;
     if (schemas != null) {
       for (String schema : schemas) {
-        asOwn(() -> reload(schema));
+        // A full-text table writes its buffer at a savepoint. Without that, the instance that the
+        // new schema creates would corrupt the index.
+        asOwn(() -> atomically(() -> reload(schema)));
       }
       hidden = null;
     }
@@ -214,6 +221,7 @@ final class ForeignKeys {
     }
     Work<Work<T>> steps =
         () -> {
+          keepsReferences = false;
           hidden = hide(List.of(schema), timeout);
           Work<T> outcome = attempt(statement);
           show();
@@ -300,8 +308,10 @@ final class ForeignKeys {
         for (Matcher key = SqliteText.FOREIGN_KEY.matcher(SqliteText.mask(definition));
             key.find();
             start = key.end()) {
-          // This is valid both as a constraint of a column and as one of the table.
-          changed.append(definition, start, key.start()).append(" CHECK (1) ");
+          // Each is valid both as a constraint of a column and as one of the table.
+          changed
+              .append(definition, start, keepsReferences ? key.end(1) : key.start())
+              .append(keepsReferences ? " DEFERRABLE INITIALLY DEFERRED " : " CHECK (1) ");
         }
         if (start > 0) {
           byte[] withoutKeys = (changed + definition.substring(start)).getBytes(charset);

@@ -17,7 +17,7 @@ final class SqliteText {
   private static final Pattern STATEMENT =
       Pattern.compile(
           "(?is)(?!\\z)(?:%s.*?;\\s*+END\\s*+|[^;]*+)(?:;|\\z)"
-              .formatted(words("(?:EXPLAIN )?CREATE (?:TEMP\\w*+ )?TRIGGER")));
+              .formatted(words("(?:EXPLAIN (?:QUERY PLAN )?)?CREATE (?:TEMP\\w*+ )?TRIGGER")));
 
   /** The groups are the schema and the table. */
   static final Pattern DROP =
@@ -30,19 +30,21 @@ final class SqliteText {
   static final Pattern SETTING =
       start(words("PRAGMA") + QUALIFIED_NAME + "\\s*+[=(][\\s+]*+" + NAME);
 
-  static final Pattern CHANGE = start(words("(?:INSERT|REPLACE|UPDATE|DELETE|WITH)"));
+  static final Pattern CHANGE = start("(?s:%s.*?\\))?%s".formatted(words("WITH"), words("(?:INSERT|REPLACE|UPDATE|DELETE)")));
 
   static final Pattern ROLLBACK = start(words("ROLLBACK"));
 
-  /** A statement that changes neither rows nor the schema, and does not end a transaction. */
+  /** Unless it is a {@link #CHANGE}, such a statement writes nothing and ends no transaction. */
   static final Pattern INERT =
-      start("(?:" + words("(?:SELECT|VALUES|EXPLAIN|BEGIN|SAVEPOINT)") + "|\\z)");
+      start("(?:" + words("(?:SELECT|VALUES|WITH|EXPLAIN|BEGIN|SAVEPOINT)") + "|\\z)");
 
+  /** This one applies to the text before it is masked, because the name may be quoted. */
   static final Pattern READS_KEYS = Pattern.compile("(?i)pragma_foreign_key_");
 
+  /** The first group is the key without its actions and its mode. */
   static final Pattern FOREIGN_KEY =
       Pattern.compile(
-          "(?i)(?<!%s)(?:FOREIGN%s\\s*+\\([^)]*+\\)\\s*+)?REFERENCES(?!%1$s)%s(?:\\s*+\\([^)]*+\\))?"
+          "(?i)(?<!%s)((?:FOREIGN%s\\s*+\\([^)]*+\\)\\s*+)?REFERENCES(?!%1$s)%s(?:\\s*+\\([^)]*+\\))?)"
                   .formatted(LETTER, words("KEY"), NAME)
               + "(?:%s|%s%s)*+(?:%s(?:%s)?)?"
                   .formatted(
