@@ -2,6 +2,8 @@ package dev.lockstep.conformance;
 
 import static dev.lockstep.kit.internal.Texts.format;
 
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -15,6 +17,8 @@ import java.util.function.BooleanSupplier;
  *     early
  */
 public record Budget(long maxStates, Duration maxTime, BooleanSupplier stop) {
+
+  static final Diagnostic INTERRUPTED = ResultCode.INTERRUPTED.with("it was interrupted");
 
   /** A budget without limits. */
   public static final Budget UNLIMITED = new Budget(Long.MAX_VALUE, Duration.ofDays(365_000));
@@ -44,15 +48,23 @@ public record Budget(long maxStates, Duration maxTime, BooleanSupplier stop) {
 
   /** Returns a sentence that names the limit which has been reached, or empty if none has. */
   public Optional<String> reached(long states, Duration time) {
+    return reasonToStop(states, time).map(Diagnostic::text);
+  }
+
+  Optional<Diagnostic> reasonToStop(long states, Duration time) {
     if (stop.getAsBoolean()) {
-      return Optional.of("it was interrupted");
+      return Optional.of(INTERRUPTED);
     }
     if (states >= maxStates) {
-      return Optional.of(format("the limit of %,d states was reached", maxStates));
+      return limitReached(format("%,d states", maxStates));
     }
     if (time.compareTo(maxTime) >= 0) {
-      return Optional.of(format("the limit of %.1f s was reached", maxTime.toMillis() / 1000.0));
+      return limitReached(format("%.1f s", maxTime.toMillis() / 1000.0));
     }
     return Optional.empty();
+  }
+
+  private static Optional<Diagnostic> limitReached(String limit) {
+    return Optional.of(ResultCode.BUDGET_EXHAUSTED.with("the limit of " + limit + " was reached"));
   }
 }

@@ -2,12 +2,13 @@ package dev.lockstep.conformance;
 
 import static dev.lockstep.kit.internal.Tasks.since;
 
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.conformance.WorldExpansion.CodeStep;
 import dev.lockstep.conformance.WorldExpansion.Mismatch;
 import dev.lockstep.conformance.WorldExpansion.Source;
 import dev.lockstep.conformance.WorldFingerprinter.Hidden;
 import dev.lockstep.conformance.WorldFingerprinter.Identity;
-import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.Reduction;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -80,7 +81,11 @@ public final class Comparison<M> {
   /** The maximum queue length up to which a queued world keeps its spec state. */
   private static final int MAX_QUEUED_WITH_STATE = 1 << 17;
 
-  private static final String INTERRUPTED = "it was interrupted";
+  private static final Diagnostic HIDDEN_CONTENT =
+      ResultCode.HIDDEN_CONTENT.with(
+          "equal states of the code keep differing in the order of a set or in a field that"
+              + " equals ignores. If that cannot influence a step, implement Composed and leave it"
+              + " out of the content");
 
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(30);
 
@@ -133,6 +138,9 @@ public final class Comparison<M> {
       return Math.round(edges / Math.max(elapsed.toNanos() / 1e9, 1e-3));
     }
   }
+
+  /** The report of a comparison, with the reason why it is inconclusive, if it is. */
+  record Ending(ComparisonReport report, Optional<Diagnostic> reason) {}
 
   private Comparison(
       Spec spec,
@@ -214,10 +222,16 @@ public final class Comparison<M> {
   public static <M> ComparisonReport run(
       Spec spec, Binding<M> binding, Cluster<M> cluster, ComparisonOptions options)
       throws SpecException, CheckpointException {
+    return search(spec, binding, cluster, options).report();
+  }
+
+  static <M> Ending search(
+      Spec spec, Binding<M> binding, Cluster<M> cluster, ComparisonOptions options)
+      throws SpecException, CheckpointException {
     return new Comparison<>(spec, binding, cluster, options, Optional.empty()).run();
   }
 
-  private ComparisonReport run() throws SpecException, CheckpointException {
+  private Ending run() throws SpecException, CheckpointException {
     Optional<Divergence> divergence = start();
     if (divergence.isPresent()) {
       return report(divergence, Optional.empty());
@@ -232,10 +246,9 @@ public final class Comparison<M> {
       while (pool.hasWork() || !queue.isEmpty()) {
         pool.feed(queue, Long.MAX_VALUE, /* withSpec= */ true);
         for (WorldExpansion<M> expansion : pool.next()) {
-          Optional<String> exhausted = exhausted();
+          Optional<Diagnostic> exhausted = exhausted();
           if (exhausted.isPresent()) {
-            Optional<String> unsaved = save();
-            return report(Optional.empty(), exhausted.map(why -> why + unsaved.orElse("")));
+            return unfinished(exhausted.get(), save().orElse(""));
           }
           divergence = merge(expansion);
           if (divergence.isPresent()) {
@@ -254,7 +267,7 @@ public final class Comparison<M> {
   }
 
   /** Runs the second search, within the rest of the budget. */
-  private ComparisonReport searchByContent() throws SpecException, CheckpointException {
+  private Ending searchByContent() throws SpecException, CheckpointException {
     Optional<String> unsaved = save();
     Comparison<M> second =
         new Comparison<>(
@@ -270,23 +283,20 @@ public final class Comparison<M> {
             Optional.of(ContentLimit.beyond(worlds.size(), depth)));
     second.budgetStartNanos = budgetStartNanos;
     second.elapsedBeforeResume = elapsed();
-    ComparisonReport report = second.run();
-    return report.exhausted().isPresent()
-        ? report(
-            Optional.empty(),
-            report
-                .exhausted()
-                .map(why -> why.equals(Texts.HIDDEN_CONTENT) ? why : why + unsaved.orElse("")))
-        : deleteCheckpoint(report);
+    Ending ending = second.run();
+    return ending
+        .reason()
+        .map(why -> unfinished(why, unsaved.orElse("")))
+        .orElseGet(() -> deleteCheckpoint(ending));
   }
 
-  private Optional<String> exhausted() {
+  private Optional<Diagnostic> exhausted() {
     if (contentLimit.isPresent() && contentLimit.get().isExceeded(worlds.size(), depth)) {
-      return Optional.of(Texts.HIDDEN_CONTENT);
+      return Optional.of(HIDDEN_CONTENT);
     }
     return options.stop().getAsBoolean()
-        ? Optional.of(INTERRUPTED)
-        : options.budget().reached(worlds.states(), since(budgetStartNanos));
+        ? Optional.of(Budget.INTERRUPTED)
+        : options.budget().reasonToStop(worlds.states(), since(budgetStartNanos));
   }
 
   private Optional<Divergence> start() throws SpecException {
@@ -443,14 +453,11 @@ public final class Comparison<M> {
   }
 
   /** Reports an interruption during the catch-up. The checkpoint is still the latest progress. */
-  private ComparisonReport reportInterruptedResume(Checkpoint from) {
+  private Ending reportInterruptedResume(Checkpoint from) {
     counters.resume(from);
     unreachedCheckpoint = Optional.of(from);
-    Optional<String> unsaved = save(from);
-    return report(
-        Optional.empty(),
-        Optional.of(
-            INTERRUPTED + " before it had caught up with the checkpoint" + unsaved.orElse("")));
+    return unfinished(
+        Budget.INTERRUPTED, " before it had caught up with the checkpoint" + save(from).orElse(""));
   }
 
   private static CheckpointException codeChangedException() {
@@ -490,17 +497,17 @@ public final class Comparison<M> {
     return Optional.empty();
   }
 
-  /** Deletes the checkpoint of a finished comparison, and returns the report. */
-  private ComparisonReport deleteCheckpoint(ComparisonReport report) {
+  /** Deletes the checkpoint of a finished comparison, and returns {@code ending}. */
+  private Ending deleteCheckpoint(Ending ending) {
     if (options.checkpoint().isPresent()) {
       try {
         Files.deleteIfExists(options.checkpoint().get());
       } catch (IOException e) {
         // The file stays. Resuming from it gives the same verdict again.
-        return report;
+        return ending;
       }
     }
-    return report;
+    return ending;
   }
 
   // Progress and reports.
@@ -510,7 +517,15 @@ public final class Comparison<M> {
         worlds.states(), counters.edges(), queue.size() + waiting, depth, resuming, elapsed());
   }
 
-  private ComparisonReport report(Optional<Divergence> divergence, Optional<String> exhausted) {
+  /** Adds a remark about the checkpoint to the reason, unless resuming cannot help. */
+  private Ending unfinished(Diagnostic why, String remark) {
+    return report(
+        Optional.empty(),
+        Optional.of(
+            why.is(ResultCode.HIDDEN_CONTENT) ? why : why.code().with(why.text() + remark)));
+  }
+
+  private Ending report(Optional<Divergence> divergence, Optional<Diagnostic> exhausted) {
     Verdict verdict =
         divergence.isPresent()
             ? Verdict.VIOLATED
@@ -518,23 +533,25 @@ public final class Comparison<M> {
     Set<String> never = new TreeSet<>(spec.actionLabels());
     never.removeAll(counters.actions().keySet());
     never.removeAll(cluster.leftOut());
-    return new ComparisonReport(
-        verdict,
-        initialStates,
-        unreachedCheckpoint.map(Checkpoint::states).orElse((long) worlds.states()),
-        unreachedCheckpoint.map(Checkpoint::worlds).orElse((long) worlds.size()),
-        counters.edges(),
-        depth,
-        counters.actions(),
-        new ArrayList<>(never),
-        counters.latitude(),
-        symmetric ? OptionalInt.of(options.members()) : OptionalInt.empty(),
-        counters.members(),
-        worlds.bytes(),
-        elapsed(),
-        options.threads(),
-        divergence,
-        exhausted);
+    ComparisonReport report =
+        new ComparisonReport(
+            verdict,
+            initialStates,
+            unreachedCheckpoint.map(Checkpoint::states).orElse((long) worlds.states()),
+            unreachedCheckpoint.map(Checkpoint::worlds).orElse((long) worlds.size()),
+            counters.edges(),
+            depth,
+            counters.actions(),
+            new ArrayList<>(never),
+            counters.latitude(),
+            symmetric ? OptionalInt.of(options.members()) : OptionalInt.empty(),
+            counters.members(),
+            worlds.bytes(),
+            elapsed(),
+            options.threads(),
+            divergence,
+            exhausted.map(why -> why.is(ResultCode.HIDDEN_CONTENT) ? why.tagged() : why.text()));
+    return new Ending(report, exhausted);
   }
 
   private Duration elapsed() {

@@ -2,12 +2,12 @@ package dev.lockstep.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.Composed;
 import dev.lockstep.core.Core;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
-import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
@@ -148,9 +148,14 @@ class HiddenContentTest {
   void a_fault_beyond_the_limit_of_the_search_is_inconclusive() throws Exception {
     var code = counted(Integer.MAX_VALUE, state -> state.steps() == 1_000_000);
     assertVerdict(code, Verdict.INCONCLUSIVE);
-    assertThat(compare(code, ComparisonOptions.DEFAULT).exhausted().orElseThrow())
-        .isEqualTo(Texts.HIDDEN_CONTENT)
-        .endsWith("[hidden-content]");
+    var ending =
+        Comparison.search(SPECS.getFirst(), code, code.cluster(), ComparisonOptions.DEFAULT);
+    assertThat(ending.reason().orElseThrow().code()).isEqualTo(ResultCode.HIDDEN_CONTENT);
+    assertThat(ending.report().exhausted().orElseThrow())
+        .isEqualTo(
+            "equal states of the code keep differing in the order of a set or in a field that"
+                + " equals ignores. If that cannot influence a step, implement Composed and leave"
+                + " it out of the content [hidden-content]");
   }
 
   /** A class with a cached hash code, a cycle of references, and a field that equals ignores. */

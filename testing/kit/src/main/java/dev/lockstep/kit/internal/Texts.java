@@ -1,6 +1,5 @@
 package dev.lockstep.kit.internal;
 
-import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.diagram.Changes;
 import dev.lockstep.tlc.Conjunct;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
@@ -12,13 +11,6 @@ import java.util.Map;
 
 /** Formats pieces of text that several of the test kit's reports and messages use. */
 public final class Texts {
-
-  /** The whole reason of a comparison that resuming cannot finish. Its report has no code. */
-  public static final String HIDDEN_CONTENT =
-      "equal states of the code keep differing in the order of a set or in a field that"
-          + " equals ignores. If that cannot influence a step, implement Composed and leave it"
-          + " out of the content"
-          + ResultCode.HIDDEN_CONTENT.tag();
 
   private Texts() {}
 

@@ -34,7 +34,6 @@ import dev.lockstep.conformance.ConformanceText;
 import dev.lockstep.conformance.Divergence;
 import dev.lockstep.conformance.LoadedModel;
 import dev.lockstep.diagram.StepNames;
-import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.mutants.Mutant;
 import dev.lockstep.mutants.MutantSet;
 import dev.lockstep.tlc.SpecException;
@@ -46,7 +45,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -153,6 +154,9 @@ public final class ConformCommand implements Callable<Integer> {
   /** Whether a scenario has been written. Only the first difference is saved. */
   private boolean scenarioIsWritten;
 
+  /** The reason of each model whose comparison is inconclusive. */
+  private final Map<Model, ResultCode> reasons = new HashMap<>();
+
   @Override
   public Integer call() throws Exception {
     Budget budget = budget();
@@ -221,7 +225,7 @@ public final class ConformCommand implements Callable<Integer> {
     Assessment assessment =
         strictness.assess(
             worst(reports, remaining),
-            !isInterrupted && reports.stream().anyMatch(ConformCommand::hasTooMuchHiddenContent)
+            !isInterrupted && reasons.containsValue(ResultCode.HIDDEN_CONTENT)
                 ? ResultCode.HIDDEN_CONTENT.with("equal states of the code keep differing")
                 : PhaseTracker.unfinished(isInterrupted),
             reports.isEmpty()
@@ -248,10 +252,6 @@ public final class ConformCommand implements Callable<Integer> {
       WarningPrinter.print(output, "", assessment.taggedWarnings());
     }
     return verdict.exitCode();
-  }
-
-  private static boolean hasTooMuchHiddenContent(ConformanceReport report) {
-    return report.comparison().exhausted().equals(Optional.of(Texts.HIDDEN_CONTENT));
   }
 
   private int replay(Catalog catalog, Protocol chosen, Binding<?> binding, Path file)
@@ -356,8 +356,8 @@ public final class ConformCommand implements Callable<Integer> {
     }
     try (ProgressLine line = output.progress()) {
       line.show(loaded.model().name());
-      report =
-          loaded.compare(
+      Map.Entry<ConformanceReport, Optional<String>> found =
+          loaded.compareWithReason(
               cluster,
               code,
               options.withListener(
@@ -368,6 +368,8 @@ public final class ConformCommand implements Callable<Integer> {
                           // end.
                           mutant.isPresent() ? 0 : loaded.model().distinct().orElse(0),
                           progressText(loaded.model(), progress))));
+      report = found.getKey();
+      found.getValue().ifPresent(reason -> reasons.put(loaded.model(), ResultCode.of(reason)));
     } catch (CheckpointException e) {
       throw files.cannotResume(e);
     }
@@ -413,7 +415,8 @@ public final class ConformCommand implements Callable<Integer> {
                 report.protocol(),
                 report.model().name(),
                 mutant.map(id -> " --mutant " + id).orElse(""));
-    if (report.comparison().exhausted().isPresent() && !hasTooMuchHiddenContent(report)) {
+    if (reasons.containsKey(report.model())
+        && reasons.get(report.model()) != ResultCode.HIDDEN_CONTENT) {
       return Optional.of(
           files
               .savedCheckpoint()
