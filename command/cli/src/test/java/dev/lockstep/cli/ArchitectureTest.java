@@ -26,6 +26,7 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.result.Strictness;
+import dev.lockstep.conformance.WalkReport;
 import dev.lockstep.corpus.LogReport;
 import dev.lockstep.corpus.RunReport;
 import dev.lockstep.emit.CrossCheck;
@@ -506,9 +507,16 @@ class ArchitectureTest {
   @Test
   void a_conclusion_is_converted_only_for_a_released_method() {
     assertThat(callers(CLASSES.get(Conclusion.class), "toResult|toEngineResult"))
-        .containsOnly("Conclusion", "LoadedCheck", "ReleasedSearch", "PinnedCheck", "CrossCheck");
+        .containsOnly(
+            "Conclusion",
+            "LoadedCheck",
+            "ReleasedSearch",
+            "PinnedCheck",
+            "CrossCheck",
+            "WalkReport");
     assertThat(callers(CLASSES.get(ModelChecker.class), "check|search"))
-        .containsOnly("ModelChecker", "WalkReport");
+        .containsOnly("ModelChecker");
+    assertThat(callers(CLASSES.get(WalkReport.class), "of")).isEmpty();
     assertThat(callers(CLASSES.get(CrossCheck.class), "check")).isEmpty();
   }
 

@@ -47,26 +47,16 @@ final class WalkComparison<M> {
         binding.latitude().stream().map(Latitude::action).collect(Collectors.toSet());
   }
 
-  /** Returns the number of steps that the code has taken, counting shared prefixes only once. */
-  long steps() {
-    return steps;
-  }
-
-  /** Returns the first difference, with the behaviour and step at which it occurred. */
-  Optional<String> difference() {
-    return difference;
-  }
-
   /**
    * Compares the code with a behaviour. The comparison ends early at a step that the code omits
    * within its latitude.
    *
-   * @return always true: the search continues after a difference, because a violation would show
-   *     which side is wrong
+   * @return the number of steps that the code has taken, counting shared prefixes only once, and
+   *     the first difference, with the behaviour and step at which it occurred
    */
-  boolean follow(Search.Behaviour behaviour) {
+  Map.Entry<Long, Optional<String>> follow(Search.Behaviour behaviour) {
     if (difference.isPresent()) {
-      return true;
+      return Map.entry(steps, difference);
     }
     List<World<M>> parent = followed.getOrDefault(behaviour.parent(), List.of(cluster.initial()));
     List<World<M>> worlds =
@@ -81,7 +71,7 @@ final class WalkComparison<M> {
             .or(() -> follow(behaviour.steps(), worlds))
             .map(text -> "behaviour " + behaviour.number() + ", " + text);
     steps += Math.max(0, worlds.size() - 1 - behaviour.shared());
-    return true;
+    return Map.entry(steps, difference);
   }
 
   private Optional<String> follow(List<SpecStep> run, List<World<M>> worlds) {

@@ -2,16 +2,14 @@ package dev.lockstep.conformance;
 
 import dev.lockstep.catalog.SpecFiles;
 import dev.lockstep.catalog.WalkModel;
-import dev.lockstep.tlc.Engine;
-import dev.lockstep.tlc.EngineResult;
+import dev.lockstep.kit.internal.WalkResult;
 import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Search;
-import dev.lockstep.tlc.SearchResult;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * The result of a random search of a large model, for both the spec and the code. Instances are
@@ -42,36 +40,30 @@ public record WalkReport(
   public static WalkReport of(
       SpecFiles files, WalkModel walk, long seed, Optional<Binding<?>> binding)
       throws SpecException, InterruptedException {
-    if (binding.isEmpty() || !walk.model().conform()) {
-      return search(files, walk, seed, Optional.empty());
-    }
-    WalkComparison<?> comparison;
-    // Close the spec immediately, so that the search reuses the same JIT-compiled copy of TLC.
-    try (Spec spec = Spec.load(files.model(walk.model()))) {
-      comparison = new WalkComparison<>(spec, binding.get());
-    }
-    return search(files, walk, seed, Optional.of(comparison));
+    WalkResult done = WalkResult.search(files, walk, seed, follower(files, walk, binding));
+    return new WalkReport(
+        done.found().toResult(),
+        done.behaviours(),
+        done.steps(),
+        done.comparedSteps(),
+        done.difference());
   }
 
-  private static WalkReport search(
-      SpecFiles files, WalkModel walk, long seed, Optional<WalkComparison<?>> comparison)
-      throws SpecException, InterruptedException {
-    Search.Simulation simulation =
-        new Search.Simulation(
-            seed, walk.depth(), OptionalLong.of(walk.behaviours()), /* coverage= */ false);
-    EngineResult found =
-        ModelChecker.search(
-            files.withInvariants(walk.model()),
-            ModelChecker.Options.deterministic(),
-            new Search.Swarm(simulation, Map.of(), comparison.map(code -> code::follow)),
-            Engine.defaultEngine());
-    Optional<SearchResult.Simulated> tally =
-        found.search().tally().map(SearchResult.Simulated.class::cast);
-    return new WalkReport(
-        found.result(),
-        tally.map(SearchResult.Simulated::behaviours).orElse(0L),
-        found.steps().values().stream().mapToLong(n -> n).sum(),
-        comparison.map(WalkComparison::steps).orElse(0L),
-        comparison.flatMap(WalkComparison::difference));
+  /**
+   * Returns a function that compares the code with each behaviour of a search, if the model is
+   * marked for conformance. It returns the number of compared steps and the first difference.
+   *
+   * @hidden only for the other packages of Lockstep
+   */
+  public static Optional<Function<Search.Behaviour, Map.Entry<Long, Optional<String>>>> follower(
+      SpecFiles files, WalkModel walk, Optional<Binding<?>> binding) throws SpecException {
+    if (binding.isEmpty() || !walk.model().conform()) {
+      return Optional.empty();
+    }
+    // Close the spec immediately, so that the search reuses the same JIT-compiled copy of TLC.
+    try (Spec spec = Spec.load(files.model(walk.model()))) {
+      WalkComparison<?> comparison = new WalkComparison<>(spec, binding.get());
+      return Optional.of(comparison::follow);
+    }
   }
 }

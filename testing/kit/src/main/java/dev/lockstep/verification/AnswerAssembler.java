@@ -11,7 +11,6 @@ import dev.lockstep.conformance.ConformanceReport;
 import dev.lockstep.kit.internal.Tasks;
 import dev.lockstep.mutants.KillLayer;
 import dev.lockstep.mutants.KillMatrix;
-import dev.lockstep.tlc.ModelChecker;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.verification.TaskResult.Checked;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -85,11 +85,11 @@ final class AnswerAssembler {
     long randomSteps = 0;
     Duration work = work(checks);
     for (TaskResult.Walked walked : results(TaskResult.Walked.class)) {
-      ModelChecker.Result result = walked.report().result();
-      randomSteps += walked.report().steps();
+      Conclusion result = walked.result().found();
+      randomSteps += walked.result().steps();
       work = work.plus(result.elapsed());
-      verdicts.add(walked.specVerdict());
-      if (walked.specVerdict() != Verdict.HOLDS) {
+      verdicts.add(walked.result().specVerdict());
+      if (walked.result().specVerdict() != Verdict.HOLDS) {
         problems.add(
             walked.problemPrefix()
                 + result
@@ -166,9 +166,9 @@ final class AnswerAssembler {
     List<Verdict> verdicts = new ArrayList<>();
     reports.forEach(report -> verdicts.add(report.verdict()));
     for (TaskResult.Walked walked : results(TaskResult.Walked.class)) {
-      randomSteps += walked.report().comparedSteps();
-      if (walked.report().difference().isPresent()) {
-        problems.add(walked.problemPrefix() + walked.report().difference().get());
+      randomSteps += walked.result().comparedSteps();
+      if (walked.result().difference().isPresent()) {
+        problems.add(walked.problemPrefix() + walked.result().difference().get());
         verdicts.add(Verdict.VIOLATED);
       }
     }
@@ -438,11 +438,15 @@ final class AnswerAssembler {
   /** Returns the warnings of the models. A warning that several models share is listed once. */
   private List<Diagnostic> warnings(Question question) {
     Map<Diagnostic, List<String>> models = new LinkedHashMap<>();
-    for (Checked checked : checks(question)) {
-      for (Diagnostic warning : checked.warnings()) {
-        models
-            .computeIfAbsent(warning, first -> new ArrayList<>())
-            .add(checked.check().model().name());
+    BiConsumer<Model, List<Diagnostic>> add =
+        (model, warnings) ->
+            warnings.forEach(
+                warning ->
+                    models.computeIfAbsent(warning, first -> new ArrayList<>()).add(model.name()));
+    checks(question).forEach(checked -> add.accept(checked.check().model(), checked.warnings()));
+    if (question == Question.SPEC) {
+      for (TaskResult.Walked walked : results(TaskResult.Walked.class)) {
+        add.accept(walked.result().walk().model(), walked.result().found().warnings());
       }
     }
     return models.entrySet().stream()

@@ -1,12 +1,10 @@
 package dev.lockstep.verification;
 
-import dev.lockstep.catalog.WalkModel;
 import dev.lockstep.check.internal.PinnedComparison;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.conformance.ConformanceReport;
-import dev.lockstep.conformance.WalkReport;
+import dev.lockstep.kit.internal.WalkResult;
 import dev.lockstep.mutants.KillMatrix;
-import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
 import java.util.List;
 
@@ -21,18 +19,11 @@ sealed interface TaskResult {
   record Compared(ConformanceReport report) implements TaskResult {}
 
   /** A large model was searched at random. */
-  record Walked(WalkModel walk, long seed, WalkReport report) implements TaskResult {
-
-    /** Returns whether all requested behaviours were checked and satisfy the properties. */
-    Verdict specVerdict() {
-      return report.result().violation().isPresent()
-          ? Verdict.VIOLATED
-          : report.behaviours() < walk.behaviours() ? Verdict.INCONCLUSIVE : Verdict.HOLDS;
-    }
+  record Walked(long seed, WalkResult result) implements TaskResult {
 
     /** Returns the prefix for a sentence about a problem, which names the model and the seed. */
     String problemPrefix() {
-      return "model %s with --simulate --seed %d: ".formatted(walk.model().name(), seed);
+      return "model %s with --simulate --seed %d: ".formatted(result.walk().model().name(), seed);
     }
   }
 

@@ -14,6 +14,7 @@ import dev.lockstep.conformance.Budget;
 import dev.lockstep.conformance.LoadedModel;
 import dev.lockstep.conformance.WalkReport;
 import dev.lockstep.kit.internal.Tasks;
+import dev.lockstep.kit.internal.WalkResult;
 import dev.lockstep.mutants.ComparisonLayer;
 import dev.lockstep.mutants.Effects;
 import dev.lockstep.mutants.FirstKills;
@@ -360,7 +361,9 @@ public final class Verification {
         MILLIS_OF_RUNS,
         () ->
             new TaskResult.Walked(
-                walk, options.seed(), WalkReport.of(files, walk, options.seed(), code)));
+                options.seed(),
+                WalkResult.search(
+                    files, walk, options.seed(), WalkReport.follower(files, walk, code))));
   }
 
   private static boolean refines(SpecFiles files, Model model) throws SpecException {
