@@ -46,7 +46,6 @@ import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.AnomalyKind;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
-import dev.lockstep.history.workload.WorkloadChecker;
 import dev.lockstep.history.workload.internal.WorkloadEngine;
 import dev.lockstep.junit.FollowsSpec;
 import dev.lockstep.junit.SpecTest;
@@ -550,7 +549,7 @@ final class OneVerdictTest {
     assertHistoryCheck(
         expected,
         HistoryRequest.workload(WorkloadEngine.eventualSet()),
-        HistoryCheck.ofWorkload(WorkloadChecker.eventualSet()),
+        HistoryCheck.ofWorkload("eventual-set"),
         "--model=eventual-set",
         operations(history));
   }

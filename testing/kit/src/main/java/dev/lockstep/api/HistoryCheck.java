@@ -21,15 +21,14 @@ import dev.lockstep.history.transaction.Anomaly;
 import dev.lockstep.history.transaction.AnomalyKind;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
-import dev.lockstep.history.workload.WorkloadChecker;
 import dev.lockstep.history.workload.internal.WorkloadEngine;
 import dev.lockstep.sequential.internal.SpecModels;
 import dev.lockstep.timeline.internal.HistoryPage;
 import java.lang.ref.Reference;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -114,17 +113,18 @@ public final class HistoryCheck {
     return new HistoryCheck("sessions", null, () -> HistoryRequest.sessions(chosen, versions));
   }
 
-  /** Returns the check of a workload's rule, such as {@link WorkloadChecker#uniqueIds}. */
-  public static HistoryCheck ofWorkload(WorkloadChecker workload) {
-    return new HistoryCheck("workload", null, () -> HistoryRequest.workload(engineOf(workload)));
-  }
-
-  private static WorkloadEngine engineOf(WorkloadChecker workload)
-      throws ReflectiveOperationException {
-    // The checker is in another package, and a public accessor would expose an internal type.
-    Field engine = WorkloadChecker.class.getDeclaredField("engine");
-    engine.setAccessible(true);
-    return (WorkloadEngine) engine.get(workload);
+  /**
+   * Returns the check of a workload's rule, with the command's default options.
+   *
+   * @param name the name that {@code --model} takes, such as {@code "unique-ids"}
+   * @throws IllegalArgumentException if no workload has that name
+   */
+  public static HistoryCheck ofWorkload(String name) {
+    Optional<WorkloadEngine> workload = WorkloadEngine.named(name);
+    Design.require(
+        workload.isPresent(),
+        "there is no workload " + name + "; use one of " + WorkloadEngine.NAMES);
+    return new HistoryCheck(name, null, () -> HistoryRequest.workload(workload.orElseThrow()));
   }
 
   /** Returns a check that is inconclusive if it would hold with a warning. */

@@ -45,8 +45,7 @@ public final class Recording implements BeforeEachCallback, AfterEachCallback {
   }
 
   /**
-   * Returns the history of the current test, which is checked for linearizability in place of a
-   * log.
+   * Returns the history of the current test, which is checked in place of a log.
    *
    * @throws IllegalStateException outside a test, or if the test records a log
    */

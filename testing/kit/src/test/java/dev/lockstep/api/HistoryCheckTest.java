@@ -1,16 +1,15 @@
 package dev.lockstep.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.history.session.VersionOrder;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
-import dev.lockstep.history.workload.WorkloadChecker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the recording of transactions, sessions and workloads. */
@@ -58,8 +57,7 @@ final class HistoryCheckTest {
 
   @Test
   void a_recorded_workload_is_checked() {
-    HistoryCheck bank =
-        HistoryCheck.ofWorkload(WorkloadChecker.bank(Optional.empty(), Set.of("0", "1"), false));
+    HistoryCheck bank = HistoryCheck.ofWorkload("bank");
 
     bank.strict().record(history -> transfer(history, 3)).assertHolds();
     Result lost = bank.record(history -> transfer(history, 0));
@@ -67,6 +65,13 @@ final class HistoryCheckTest {
     lost.assertViolated();
     assertThat(lost.toString()).contains("the balances add up to 7, not to 10");
     assertThat(lost.report().orElseThrow()).content().contains("wrong-total");
+  }
+
+  @Test
+  void an_unknown_workload_is_refused_with_the_known_ones() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> HistoryCheck.ofWorkload("banks"))
+        .withMessageContainingAll("no workload banks", "unique-ids");
   }
 
   private static void writeTwiceAndRead(ClientHistory history, int seen) {

@@ -167,7 +167,8 @@ class ForeignKeysOffTest {
   @Test
   void a_statement_that_deletes_the_orphans_deletes_no_other_rows() throws SQLException {
     String deleteOrphans =
-        "WITH o AS (SELECT rowid FROM \"pragma_foreign_key_check\"('%s')) DELETE FROM %1$s WHERE rowid IN o";
+        "WITH o AS (SELECT rowid FROM \"pragma_foreign_key_check\"('%s')) DELETE FROM %1$s WHERE"
+            + " rowid IN o";
     sql.executeUpdate(
         """
         PRAGMA foreign_keys = OFF; CREATE TABLE card (id INTEGER PRIMARY KEY, a REFERENCES account);

@@ -92,8 +92,7 @@ public final class HistoryCommand implements Callable<Integer> {
       Stream.concat(
               Arrays.stream(Model.values()).map(Model::word),
               Stream.concat(
-                  Stream.of(LIST_APPEND, RW_REGISTER, SESSIONS),
-                  HistoryWorkloadOptions.NAMES.stream()))
+                  Stream.of(LIST_APPEND, RW_REGISTER, SESSIONS), WorkloadEngine.NAMES.stream()))
           .toList();
 
   /** The values of {@code --consistency}. */

@@ -13,18 +13,6 @@ import picocli.CommandLine.Option;
 /** The options of {@code history} that apply only to workloads, such as {@code bank}. */
 final class HistoryWorkloadOptions {
 
-  /** The values of {@code --model} that name a workload. */
-  static final List<String> NAMES =
-      List.of(
-          "bank",
-          "eventual-set",
-          "set-full",
-          "counter",
-          "pn-counter",
-          "total-queue",
-          "unique-ids",
-          "long-fork");
-
   @Option(
       names = "--total",
       paramLabel = "N",
@@ -67,17 +55,12 @@ final class HistoryWorkloadOptions {
     rejectIf(!model.equals("set-full") && noStaleReads, "--no-stale-reads is for --model set-full");
     rejectIf(
         !model.equals("total-queue") && noDuplicates, "--no-duplicates is for --model total-queue");
-    return Optional.ofNullable(
-        switch (model) {
-          case "bank" -> WorkloadEngine.bank(total, Set.copyOf(accounts), negativeBalances);
-          case "eventual-set" -> WorkloadEngine.eventualSet();
-          case "set-full" -> WorkloadEngine.setFull(!noStaleReads);
-          case "counter" -> WorkloadEngine.counter();
-          case "pn-counter" -> WorkloadEngine.pnCounter();
-          case "total-queue" -> WorkloadEngine.totalQueue(!noDuplicates);
-          case "unique-ids" -> WorkloadEngine.uniqueIds();
-          case "long-fork" -> WorkloadEngine.longFork();
-          default -> null;
-        });
+    return switch (model) {
+      case "bank" ->
+          Optional.of(WorkloadEngine.bank(total, Set.copyOf(accounts), negativeBalances));
+      case "set-full" -> Optional.of(WorkloadEngine.setFull(!noStaleReads));
+      case "total-queue" -> Optional.of(WorkloadEngine.totalQueue(!noDuplicates));
+      default -> WorkloadEngine.named(model);
+    };
   }
 }

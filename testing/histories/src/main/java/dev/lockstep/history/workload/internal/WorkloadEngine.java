@@ -23,6 +23,18 @@ import java.util.function.Function;
  */
 public final class WorkloadEngine {
 
+  /** The names of the workloads. */
+  public static final List<String> NAMES =
+      List.of(
+          "bank",
+          "eventual-set",
+          "set-full",
+          "counter",
+          "pn-counter",
+          "total-queue",
+          "unique-ids",
+          "long-fork");
+
   private final Function<HistoryLog, WorkloadRule> ruleFor;
   private final List<String> functions;
 
@@ -33,6 +45,22 @@ public final class WorkloadEngine {
   private WorkloadEngine(Function<HistoryLog, WorkloadRule> ruleFor, String... functions) {
     this.ruleFor = ruleFor;
     this.functions = List.of(functions);
+  }
+
+  /** Returns the workload of a name, with its default options. */
+  public static Optional<WorkloadEngine> named(String name) {
+    return Optional.ofNullable(
+        switch (name) {
+          case "bank" -> bank(Optional.empty(), Set.of(), /* negativeBalances= */ false);
+          case "eventual-set" -> eventualSet();
+          case "set-full" -> setFull(/* staleReads= */ true);
+          case "counter" -> counter();
+          case "pn-counter" -> pnCounter();
+          case "total-queue" -> totalQueue(/* duplicates= */ true);
+          case "unique-ids" -> uniqueIds();
+          case "long-fork" -> longFork();
+          default -> null;
+        });
   }
 
   /** Returns the workload bank. */

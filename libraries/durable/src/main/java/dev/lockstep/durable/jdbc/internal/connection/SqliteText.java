@@ -30,7 +30,8 @@ final class SqliteText {
   static final Pattern SETTING =
       start(words("PRAGMA") + QUALIFIED_NAME + "\\s*+[=(][\\s+]*+" + NAME);
 
-  static final Pattern CHANGE = start("(?s:%s.*?\\))?%s".formatted(words("WITH"), words("(?:INSERT|REPLACE|UPDATE|DELETE)")));
+  static final Pattern CHANGE =
+      start("(?s:%s.*?\\))?%s".formatted(words("WITH"), words("(?:INSERT|REPLACE|UPDATE|DELETE)")));
 
   static final Pattern ROLLBACK = start(words("ROLLBACK"));
 
