@@ -104,8 +104,34 @@ class ForeignKeysOffTest {
     }
     assertBookingsAndKeyAreStored();
 
+    connection.setAutoCommit(false);
     sql.execute("PRAGMA foreign_keys = ON");
     assertThatThrownBy(() -> sql.execute(ORPHAN)).hasMessageContaining("FOREIGN KEY");
+  }
+
+  @Test
+  void a_failed_rollback_does_not_make_the_connection_forget_the_hidden_keys() throws SQLException {
+    sql.execute(OFF);
+    try (Statement writer = connection.createStatement()) {
+      assertThat(writer.executeQuery("UPDATE booking SET a = a RETURNING a").next()).isTrue();
+      assertThatThrownBy(() -> sql.execute("ROLLBACK TO missing"))
+          .hasMessageContaining("no such savepoint");
+    }
+    sql.executeUpdate("ALTER TABLE booking ADD name; PRAGMA foreign_keys = ON");
+
+    assertThat(text(connection, "SELECT sql FROM sqlite_master WHERE name = 'booking'"))
+        .endsWith("CASCADE, name)");
+    assertThatThrownBy(() -> sql.execute("INSERT INTO booking (a) VALUES (3)"))
+        .hasMessageContaining("FOREIGN KEY");
+  }
+
+  @Test
+  void a_key_may_follow_a_byte_order_mark() throws SQLException {
+    sql.executeUpdate(
+        "CREATE TABLE card (a \uFEFFREFERENCES account ON DELETE CASCADE); INSERT INTO card VALUES (1)");
+    TableDropsTest.send(connection, REFILL, "script");
+
+    assertThat(text(connection, "SELECT COUNT(*) FROM card")).isEqualTo("1");
   }
 
   @Test
@@ -124,6 +150,7 @@ class ForeignKeysOffTest {
       strings = {
         "SAVEPOINT s; UPDATE booking SET a = a; ROLLBACK TO s",
         "ROLLBACK; BEGIN",
+        "EXPLAIN PRAGMA writable_schema = RESET",
         "ALTER TABLE account ADD COLUMN name",
         "CREATE TRIGGER t AFTER DELETE ON account BEGIN SELECT CASE 1 WHEN 1 THEN ';' END; END",
         "CREATE TABLE unused (a REFERENCES account); DROP TABLE unused"
@@ -232,6 +259,9 @@ class ForeignKeysOffTest {
             .isEqualTo("4 rows");
         assertThatThrownBy(() -> durable.run(id + "a", "p", OFF + ";nonsense", LONG).get(TIMEOUT))
             .hasMessageContaining("syntax");
+        String rollsBack = OFF + "; ROLLBACK; UPDATE booking SET a = a";
+        assertThatThrownBy(() -> durable.run(id + "c", "p", rollsBack, LONG).get(TIMEOUT))
+            .hasMessageContaining("transaction ended");
         assertThatThrownBy(() -> durable.run(id + "b", "p", ORPHAN, LONG).get(TIMEOUT))
             .hasMessageContaining("FOREIGN KEY");
       }

@@ -1,16 +1,11 @@
 package dev.lockstep.durable.jdbc.internal.connection;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
+import dev.lockstep.durable.jdbc.internal.connection.SqliteSchema.Table;
 import dev.lockstep.sqlite.internal.SqliteSession;
 import dev.lockstep.sqlite.internal.SqliteSession.Work;
-import java.nio.charset.Charset;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -23,10 +18,9 @@ import org.jspecify.annotations.Nullable;
  * legacy_alter_table}, nor after {@code PRAGMA foreign_keys = OFF}.
  *
  * <p>SQLite ignores that pragma in a transaction, so the keys are hidden instead. Within one
- * savepoint, they are taken out of the schema by the procedure of
- * https://sqlite.org/lang_altertable.html#otheralter, the connection loads that schema, and they
- * are put back. The file always has the keys. The connection sees them again as soon as the
- * schema's version changes. This class is not thread-safe.
+ * savepoint, they are taken out of the stored schema, the connection loads that schema, and they
+ * are put back. The file therefore always has the keys. The connection sees them again when it next
+ * loads the schema. This class is not thread-safe.
  */
 final class ForeignKeys {
 
@@ -35,13 +29,16 @@ final class ForeignKeys {
     ForeignKeys foreignKeys();
   }
 
-  /** A row of the schema. */
-  private record Table(long row, String hexName, byte[] definition, byte[] withoutKeys) {}
+  /** What is hidden of each key. */
+  private enum Hidden {
+    ALL,
+    /** The key can still be listed, but deletes nothing, and is checked only at the commit. */
+    ACTIONS
+  }
 
   private static final String SAVEPOINT = "\"lockstep: foreign keys\"";
   private static final int SQLITE_ERROR = 1;
   private static final int SQLITE_LOCKED = 6;
-  private static final int SQLITE_READONLY = 8;
   private static final int SQLITE_DONE = 101;
   private static final Pattern PRAGMA = Pattern.compile("(?i)\\W?foreign_keys\\W?");
   private static final Pattern TRUE =
@@ -53,11 +50,11 @@ final class ForeignKeys {
   /** Whether the application has turned the keys off, although SQLite may still enforce them. */
   private boolean isOff;
 
-  /** The schemas that the connection has loaded without their keys, or null if none is hidden. */
-  private volatile @Nullable List<String> hidden;
+  /** The schemas that the connection may have loaded without their keys, or null. */
+  private volatile @Nullable List<SqliteSchema> edited;
 
-  /** Whether the hidden keys have lost only their actions, so that a statement can list them. */
-  private boolean keepsReferences;
+  /** What is certainly hidden, or null if the connection may see any key. */
+  private volatile @Nullable Hidden hidden;
 
   /** Whether the statements that run now are this class's own. */
   private boolean isWorking;
@@ -74,10 +71,10 @@ final class ForeignKeys {
   }
 
   boolean isIdle() {
-    return !isOff && hidden == null;
+    return !isOff && edited == null;
   }
 
-  /** Returns what undoes the effect of later pragmas, as far as they stay within a transaction. */
+  /** Returns what undoes the effect of the pragmas that follow in this transaction. */
   AutoCloseable mark() {
     boolean wasOff = isOff;
     return () -> isOff = wasOff;
@@ -85,6 +82,7 @@ final class ForeignKeys {
 
   /** Notes that SQLite has rolled back, after which it loads a changed schema again. */
   void onRollback() {
+    edited = null;
     hidden = null;
   }
 
@@ -101,11 +99,7 @@ final class ForeignKeys {
     boolean readsKeys = SqliteText.READS_KEYS.matcher(sql).find();
     boolean isChange = SqliteText.CHANGE.matcher(masked).lookingAt();
     if (isOff && isChange) {
-      if ((hidden == null || keepsReferences != readsKeys) && !asOwn(this::tryTurnOff)) {
-        keepsReferences = readsKeys;
-        hidden = asOwn(() -> atomically(() -> hide(allSchemas(), timeout)));
-      }
-      return work.run();
+      return change(readsKeys ? Hidden.ACTIONS : Hidden.ALL, timeout, work);
     }
     if (isChange || readsKeys || !SqliteText.INERT.matcher(masked).lookingAt()) {
       try {
@@ -115,7 +109,6 @@ final class ForeignKeys {
         if (!SqliteText.ROLLBACK.matcher(masked).lookingAt()) {
           throw e;
         }
-        onRollback();
       }
     }
     Matcher setting = SqliteText.SETTING.matcher(masked);
@@ -134,15 +127,47 @@ final class ForeignKeys {
 
   /** Lets the connection see the keys. This must precede a commit. */
   void show() throws SQLException {
-    List<String> schemas = hidden;
+    List<SqliteSchema> schemas = edited;
+    hidden = null;
     if (schemas != null) {
-      for (String schema : schemas) {
-        // A full-text table writes its buffer at a savepoint. Without that, the instance that the
-        // new schema creates would corrupt the index.
-        asOwn(() -> atomically(() -> reload(schema)));
-      }
-      hidden = null;
+      // A full-text table writes its buffer at a savepoint. Without that, the instance that the new
+      // schema creates would corrupt the index.
+      asOwn(() -> atomically(() -> reload(schemas)));
+      edited = null;
     }
+  }
+
+  private static List<SqliteSchema> reload(List<SqliteSchema> schemas) throws SQLException {
+    for (SqliteSchema schema : schemas) {
+      schema.reload();
+    }
+    return schemas;
+  }
+
+  /** Runs a statement that changes rows while the keys are off. */
+  private <T> T change(Hidden wanted, int timeout, Work<T> statement) throws SQLException {
+    if (hidden == wanted) {
+      return statement.run();
+    }
+    if (asOwn(() -> session.pragma("foreign_keys")).equals("0")) {
+      isOff = false;
+      return statement.run();
+    }
+    if (asOwn(() -> trySetFlag("0"))) {
+      // No transaction is open. The flag is restored, because the next one could not do that.
+      try {
+        return statement.run();
+      } finally {
+        asOwn(() -> trySetFlag("1"));
+      }
+    }
+    asOwn(() -> atomically(() -> hide(allSchemas(), wanted, timeout)));
+    return statement.run();
+  }
+
+  private boolean trySetFlag(String value) throws SQLException {
+    SqliteSchema.setFlag(connection, "foreign_keys = " + value);
+    return session.pragma("foreign_keys").equals(value);
   }
 
   private static String group(String sql, Matcher inMasked, int group) {
@@ -157,17 +182,6 @@ final class ForeignKeys {
     } finally {
       isWorking = wasWorking;
     }
-  }
-
-  /** Returns whether SQLite has turned the keys off, which it does outside a transaction. */
-  private boolean tryTurnOff() throws SQLException {
-    compilePragma("foreign_keys = OFF");
-    if (session.pragma("foreign_keys").equals("0")) {
-      // Only running the pragma makes SQLite compile the prepared statements again.
-      session.pragma("foreign_keys = OFF");
-      isOff = false;
-    }
-    return !isOff;
   }
 
   private List<String> allSchemas() throws SQLException {
@@ -221,8 +235,7 @@ final class ForeignKeys {
     }
     Work<Work<T>> steps =
         () -> {
-          keepsReferences = false;
-          hidden = hide(List.of(schema), timeout);
+          hide(List.of(schema), Hidden.ALL, timeout);
           Work<T> outcome = attempt(statement);
           show();
           return outcome;
@@ -238,10 +251,11 @@ final class ForeignKeys {
     }
     Work<Work<T>> steps =
         () -> {
-          List<Table> tables = lockTablesWithKeys(schema, timeout);
+          SqliteSchema stored = new SqliteSchema(connection, schema);
+          List<Table> tables = stored.lockTablesWithKeys(timeout);
           Work<T> outcome = attempt(statement);
-          define(schema, tables, /* hasKeys= */ true, 0);
-          reload(schema);
+          stored.define(tables, original -> original);
+          stored.reload();
           return outcome;
         };
     return atomically(steps).run();
@@ -266,91 +280,23 @@ final class ForeignKeys {
   }
 
   /** Returns those of the schemas that had keys to hide. */
-  private List<String> hide(List<String> schemas, int timeout) throws SQLException {
-    List<String> changed = new ArrayList<>();
-    for (String schema : schemas) {
-      List<Table> tables = lockTablesWithKeys(schema, timeout);
+  private List<SqliteSchema> hide(List<String> schemas, Hidden wanted, int timeout)
+      throws SQLException {
+    List<SqliteSchema> changed = new ArrayList<>();
+    for (String name : schemas) {
+      SqliteSchema schema = new SqliteSchema(connection, name);
+      List<Table> tables = schema.lockTablesWithKeys(timeout);
       if (!tables.isEmpty()) {
-        define(schema, tables, /* hasKeys= */ false, 0);
-        reload(schema);
-        define(schema, tables, /* hasKeys= */ true, 0);
+        schema.define(
+            tables, wanted == Hidden.ALL ? SqliteText::withoutKeys : SqliteText::withoutActions);
+        schema.reload();
+        schema.define(tables, original -> original);
         changed.add(schema);
       }
     }
+    edited = changed;
+    hidden = wanted;
     return changed;
-  }
-
-  /** Takes the write lock, and returns the tables that have keys, or none if none can change. */
-  private List<Table> lockTablesWithKeys(String schema, int timeout) throws SQLException {
-    try {
-      // No table has this row.
-      define(schema, List.of(new Table(0, "", new byte[0], new byte[0])), true, timeout);
-    } catch (SQLException e) {
-      if (e.getErrorCode() == SQLITE_READONLY) {
-        return List.of();
-      }
-      throw e;
-    }
-    // SQLite accepts malformed UTF-8, so each of its bytes is read as a character.
-    String encoding = session.pragma("encoding");
-    Charset charset = encoding.equals("UTF-8") ? ISO_8859_1 : Charset.forName(encoding);
-    String select =
-        "SELECT rowid, hex(name), CAST(sql AS BLOB) FROM "
-            + schema
-            + ".sqlite_master WHERE type = 'table' AND rootpage > 0";
-    List<Table> tables = new ArrayList<>();
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(select)) {
-      while (rows.next()) {
-        String definition = new String(rows.getBytes(3), charset);
-        StringBuilder changed = new StringBuilder();
-        int start = 0;
-        for (Matcher key = SqliteText.FOREIGN_KEY.matcher(SqliteText.mask(definition));
-            key.find();
-            start = key.end()) {
-          // Each is valid both as a constraint of a column and as one of the table.
-          changed
-              .append(definition, start, keepsReferences ? key.end(1) : key.start())
-              .append(keepsReferences ? " DEFERRABLE INITIALLY DEFERRED " : " CHECK (1) ");
-        }
-        if (start > 0) {
-          byte[] withoutKeys = (changed + definition.substring(start)).getBytes(charset);
-          tables.add(new Table(rows.getLong(1), rows.getString(2), rows.getBytes(3), withoutKeys));
-        }
-      }
-    }
-    return tables;
-  }
-
-  /** Stores the definitions of those tables that still have their names. */
-  private void define(String schema, List<Table> tables, boolean hasKeys, int timeout)
-      throws SQLException {
-    String wasWritable = session.pragma("writable_schema");
-    compilePragma("writable_schema = ON");
-    try (Statement update = connection.createStatement()) {
-      update.setQueryTimeout(timeout);
-      for (Table table : tables) {
-        String hex = HexFormat.of().formatHex(hasKeys ? table.definition() : table.withoutKeys());
-        // A literal has the file's encoding, whereas some versions take a parameter for UTF-8.
-        update.executeUpdate(
-            "UPDATE %s.sqlite_master SET sql = CAST(x'%s' AS TEXT) WHERE rowid = %s AND hex(name) = '%s'"
-                .formatted(schema, hex, table.row(), table.hexName()));
-      }
-    } finally {
-      compilePragma("writable_schema = " + wasWritable);
-    }
-  }
-
-  /** Sets a flag. Running the pragma as well would abort the application's open queries. */
-  private void compilePragma(String setting) throws SQLException {
-    connection.prepareStatement("PRAGMA " + setting).close();
-  }
-
-  private boolean reload(String schema) throws SQLException {
-    String version = schema + ".schema_version";
-    session.pragma(version + " = " + (Integer.parseInt(session.pragma(version)) + 1));
-    // SQLite compiles with its cached schema until a statement notices the new version.
-    return session.execute("SELECT 1 FROM " + schema + ".sqlite_master LIMIT 0");
   }
 
   private <T> T atomically(Work<T> work) throws SQLException {
