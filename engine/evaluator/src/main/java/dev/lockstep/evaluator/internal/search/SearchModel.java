@@ -42,6 +42,36 @@ public record SearchModel(
     permutations = List.copyOf(permutations);
   }
 
+  /** Creates a model whose steps are not observed. */
+  public SearchModel(
+      TermFactory terms,
+      int variables,
+      Term init,
+      Term next,
+      List<Term> invariants,
+      List<Term> impliedInits,
+      List<Term> impliedActions,
+      List<Term> stateConstraints,
+      List<Term> actionConstraints,
+      @Nullable Term view,
+      List<Value> permutations,
+      boolean checksDeadlock) {
+    this(
+        terms,
+        variables,
+        init,
+        next,
+        invariants,
+        impliedInits,
+        impliedActions,
+        stateConstraints,
+        actionConstraints,
+        view,
+        permutations,
+        checksDeadlock,
+        null);
+  }
+
   /** Returns this model with observers for its steps. */
   public SearchModel observedBy(StepObserver.Factory observers) {
     return new SearchModel(
@@ -77,8 +107,7 @@ public record SearchModel(
         repeatable(actionConstraints),
         view,
         permutations,
-        checksDeadlock,
-        /* steps= */ null);
+        checksDeadlock);
   }
 
   private List<Term> repeatable(List<Term> formulas) {
@@ -100,7 +129,6 @@ public record SearchModel(
         actionConstraints,
         view,
         List.of(),
-        checksDeadlock,
-        /* steps= */ null);
+        checksDeadlock);
   }
 }

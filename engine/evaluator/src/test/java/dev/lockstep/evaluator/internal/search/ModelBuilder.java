@@ -58,8 +58,7 @@ final class ModelBuilder {
         actionConstraints,
         view,
         permutations,
-        checksDeadlock,
-        /* steps= */ null);
+        checksDeadlock);
   }
 
   private static Value sequence(List<Value> states) {

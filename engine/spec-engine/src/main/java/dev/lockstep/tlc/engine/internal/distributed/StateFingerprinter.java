@@ -64,8 +64,7 @@ final class StateFingerprinter {
         /* actionConstraints= */ List.of(),
         view == null ? null : terms.foreign(viewOfState, slots),
         ModelTranslation.permutations(spec, values),
-        /* checksDeadlock= */ false,
-        /* steps= */ null);
+        /* checksDeadlock= */ false);
   }
 
   /** Returns a state with its fingerprint, in a form that every worker of the check can read. */

@@ -42,8 +42,7 @@ public final class ModelTranslation {
         translator.expressions(List.of(tool.getActionConstraints()), NameScope.EMPTY),
         view == null ? null : translator.expression(view, NameScope.EMPTY),
         permutations(spec, translator.values()),
-        tool.getModelConfig().getCheckDeadlock(),
-        /* steps= */ null);
+        tool.getModelConfig().getCheckDeadlock());
   }
 
   private static List<Term> properties(Action[] properties, TermCompiler translator) {

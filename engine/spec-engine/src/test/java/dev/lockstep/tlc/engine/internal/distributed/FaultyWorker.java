@@ -38,8 +38,7 @@ public final class FaultyWorker extends DistributedWorker {
         List.of(),
         null,
         List.of(),
-        true,
-        /* steps= */ null);
+        true);
   }
 
   private static ExprNode body(LoadedSpec spec, String name) {

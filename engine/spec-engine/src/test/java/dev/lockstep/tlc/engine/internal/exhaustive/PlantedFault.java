@@ -45,8 +45,7 @@ public final class PlantedFault {
             List.of(),
             null,
             List.of(),
-            true,
-            /* steps= */ null);
+            true);
     PrintBuffer printed = new PrintBuffer();
     return new CompiledCheck(
             spec,
