@@ -259,7 +259,7 @@ class ForeignKeysOffTest {
             .isEqualTo("4 rows");
         assertThatThrownBy(() -> durable.run(id + "a", "p", OFF + ";nonsense", LONG).get(TIMEOUT))
             .hasMessageContaining("syntax");
-        String rollsBack = OFF + "; ROLLBACK; UPDATE booking SET a = a";
+        String rollsBack = OFF + "; ROLLBACK; UPDATE booking SET a = a;" + OFF;
         assertThatThrownBy(() -> durable.run(id + "c", "p", rollsBack, LONG).get(TIMEOUT))
             .hasMessageContaining("transaction ended");
         assertThatThrownBy(() -> durable.run(id + "b", "p", ORPHAN, LONG).get(TIMEOUT))

@@ -250,6 +250,10 @@ final class SqliteTransaction {
         session.execute("BEGIN");
         connection.setAutoCommit(true);
       }
+      if (isKept && isStep) {
+        // An action that has ended its transaction could turn the keys off for good.
+        session.pragma("foreign_keys = ON");
+      }
     }
     if (!isKept) {
       statements.clear();
