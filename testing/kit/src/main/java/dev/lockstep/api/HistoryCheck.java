@@ -9,6 +9,7 @@ import dev.lockstep.design.internal.Definition;
 import dev.lockstep.design.internal.Failures;
 import dev.lockstep.design.internal.LogChecker;
 import dev.lockstep.design.internal.LogTemplate;
+import dev.lockstep.history.Keys;
 import dev.lockstep.history.internal.check.AllowedAnomaly;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.internal.check.HistoryResult;
@@ -151,6 +152,14 @@ public final class HistoryCheck {
   public HistoryCheck withTimeLimit(Duration limit) {
     Design.require(limit.isPositive(), "the time limit must be positive, but is " + limit);
     return new HistoryCheck(title, logs, () -> request.call().timeLimit(limit));
+  }
+
+  /**
+   * Returns a check that finds the keys of a log elsewhere. {@link Keys#PAIR} is the command's
+   * {@code --independent}.
+   */
+  public HistoryCheck withKeys(Keys keys) {
+    return new HistoryCheck(title, logs, () -> request.call().keys(keys));
   }
 
   /** Checks a file in JSON, or in one of Jepsen's formats. */

@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.history.Keys;
+import dev.lockstep.history.model.Model;
 import dev.lockstep.history.session.VersionOrder;
 import dev.lockstep.history.transaction.IsolationChecker.Items;
 import dev.lockstep.history.transaction.IsolationLevel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the recording of transactions, sessions and workloads. */
 final class HistoryCheckTest {
@@ -65,6 +71,23 @@ final class HistoryCheckTest {
     lost.assertViolated();
     assertThat(lost.toString()).contains("the balances add up to 7, not to 10");
     assertThat(lost.report().orElseThrow()).content().contains("wrong-total");
+  }
+
+  @Test
+  void the_keys_can_be_in_the_values(@TempDir Path folder) throws IOException {
+    Path log =
+        Files.writeString(
+            folder.resolve("history.edn"),
+            """
+            {:process 0, :type :invoke, :f :write, :value [1 7]}
+            {:process 0, :type :ok, :f :write, :value [1 7]}
+            {:process 0, :type :invoke, :f :write, :value [2 8]}
+            {:process 0, :type :ok, :f :write, :value [2 8]}
+            {:process 0, :type :invoke, :f :read, :value [1 nil]}
+            {:process 0, :type :ok, :f :read, :value [1 7]}
+            """);
+
+    HistoryCheck.of(Model.REGISTER).withKeys(Keys.PAIR).check(log).assertHolds();
   }
 
   @Test

@@ -128,7 +128,8 @@ class ForeignKeysOffTest {
   @Test
   void a_key_may_follow_a_byte_order_mark() throws SQLException {
     sql.executeUpdate(
-        "CREATE TABLE card (a \uFEFFREFERENCES account ON DELETE CASCADE); INSERT INTO card VALUES (1)");
+        "CREATE TABLE card (a \uFEFFREFERENCES account ON DELETE CASCADE); INSERT INTO card VALUES"
+            + " (1)");
     TableDropsTest.send(connection, REFILL, "script");
 
     assertThat(text(connection, "SELECT COUNT(*) FROM card")).isEqualTo("1");

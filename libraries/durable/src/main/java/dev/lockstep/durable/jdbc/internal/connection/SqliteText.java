@@ -11,7 +11,9 @@ final class SqliteText {
   /** A byte-order mark is white space. It has three characters in a definition from UTF-8. */
   private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile(
-          "(?s)('[^']*+'|\"[^\"]*+\"|`[^`]*+`|\\[[^]]*+])|--[^\\n]*+|/\\*.*?(?:\\*/|\\z)|\\uFEFF|\\xEF\\xBB\\xBF");
+          "(?s)('[^']*+'|\"[^\"]*+\"|`[^`]*+`|\\[[^]]*+])|--[^\\n"
+              + "]*+|/\\*.*?(?:\\*/|\\z)|\\uFEFF|\\xEF\\xBB\\xBF");
+
   private static final String LETTER = "[\\w$\\P{ASCII}]";
   private static final String NAME = "\\s*+((?:\"_*+\")++|" + LETTER + "++)";
   private static final String QUALIFIED_NAME = "(?:%s\\s*+\\.)?%1$s".formatted(NAME);
@@ -40,7 +42,12 @@ final class SqliteText {
 
   /** Unless it is a {@link #CHANGE}, such a statement writes nothing and ends no transaction. */
   static final Pattern INERT =
-      start("(?:" + words("(?:SELECT|VALUES|WITH|EXPLAIN(?!\\s*+(?:QUERY PLAN\\s*+)?PRAGMA)|BEGIN|SAVEPOINT)") + "|\\z)");
+      start(
+          "(?:"
+              + words(
+                  "(?:SELECT|VALUES|WITH|EXPLAIN(?!\\s*+(?:QUERY"
+                      + " PLAN\\s*+)?PRAGMA)|BEGIN|SAVEPOINT)")
+              + "|\\z)");
 
   /** This one applies to the text before it is masked, because the name may be quoted. */
   static final Pattern READS_KEYS = Pattern.compile("(?i)pragma_foreign_key_");
