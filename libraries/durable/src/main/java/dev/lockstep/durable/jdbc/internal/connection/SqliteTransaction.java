@@ -250,7 +250,7 @@ final class SqliteTransaction {
         session.execute("BEGIN");
         connection.setAutoCommit(true);
       }
-      if (isKept && isStep) {
+      if (isKept && isStep && connection instanceof ForeignKeys.Owner) {
         // An action that has ended its transaction could turn the keys off for good.
         session.pragma("foreign_keys = ON");
       }
