@@ -241,6 +241,27 @@ class ForeignKeysOffTest {
   }
 
   @Test
+  void a_pragma_in_the_batch_of_an_action_takes_effect_in_its_turn() throws Exception {
+    List<String> batch =
+        List.of("ALTER TABLE account RENAME TO client", "PRAGMA legacy_alter_table = ON");
+    connection.setAutoCommit(true);
+    try (DurableFixture fixture = new DurableFixture(Database.SQLITE)) {
+      fixture
+          .start(
+              fixture.running(
+                  source,
+                  (context, way) ->
+                      context.transact(
+                          "t", String.class, own -> TableDropsTest.send(own, batch, way) + "")))
+          .run("e", "p", "batch", LONG)
+          .get(TIMEOUT);
+    }
+
+    assertThat(text(connection, "SELECT \"table\" FROM pragma_foreign_key_list('booking')"))
+        .isEqualTo("client");
+  }
+
+  @Test
   void an_action_turns_the_keys_off_only_for_itself() throws Exception {
     connection.setAutoCommit(true);
     try (DurableFixture fixture = new DurableFixture(Database.SQLITE)) {

@@ -5,7 +5,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The parts of SQLite's syntax that {@link ForeignKeys} needs. The patterns match masked text. */
+/** The parts of SQLite's syntax that this package needs. The patterns match masked text. */
 final class SqliteText {
 
   /** A byte-order mark is white space. It has three characters in a definition from UTF-8. */
@@ -37,6 +37,8 @@ final class SqliteText {
 
   static final Pattern CHANGE =
       start("(?s:%s.*?\\))?%s".formatted(words("WITH"), words("(?:INSERT|REPLACE|UPDATE|DELETE)")));
+
+  private static final Pattern PRAGMA = start(words("PRAGMA"));
 
   static final Pattern ROLLBACK = start(words("ROLLBACK"));
 
@@ -84,6 +86,10 @@ final class SqliteText {
                 token.group(1) == null
                     ? " ".repeat(token.group().length())
                     : '"' + "_".repeat(token.group().length() - 2) + '"');
+  }
+
+  static boolean isPragma(String sql) {
+    return PRAGMA.matcher(mask(sql)).lookingAt();
   }
 
   static boolean hasKeys(String definition) {

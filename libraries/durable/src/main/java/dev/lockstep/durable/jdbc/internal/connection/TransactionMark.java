@@ -251,6 +251,10 @@ abstract sealed class TransactionMark {
     /** Lets SQLite compile the statement. Ending a transaction is the operation AutoCommit 1. */
     @Override
     boolean wouldEnd(String sql) {
+      if (SqliteText.isPragma(sql)) {
+        // Many pragmas take effect when they are compiled, which is too early for one in a batch.
+        return false;
+      }
       try (Statement explain = connection.createStatement();
           ResultSet program = explain.executeQuery("EXPLAIN " + sql)) {
         // The operation follows Init.
