@@ -215,10 +215,9 @@ final class ForeignKeys {
     for (String schema : schemas) {
       try {
         // This compiles only for a table, whereas a query also finds views and functions.
-        String probe = "ALTER TABLE %s.%s RENAME TO %s";
-        connection
-            .prepareStatement(probe.formatted(schema, group(sql, statement, 2), SAVEPOINT))
-            .close();
+        String probe =
+            "ALTER TABLE %s.%s RENAME TO %s".formatted(schema, group(sql, statement, 2), SAVEPOINT);
+        connection.prepareStatement(probe).close();
         return schema;
       } catch (SQLException e) {
         if (e.getErrorCode() != SQLITE_ERROR) {
