@@ -29,7 +29,7 @@ final class ForeignKeys {
     ForeignKeys foreignKeys();
   }
 
-  /** What is hidden of each key. */
+  /** The part of each key that is hidden. */
   private enum Hidden {
     ALL,
     /** The key can still be listed, but deletes nothing, and is checked only at the commit. */
@@ -53,7 +53,7 @@ final class ForeignKeys {
   /** The schemas that the connection may have loaded without their keys, or null. */
   private volatile @Nullable List<SqliteSchema> edited;
 
-  /** What is certainly hidden, or null if the connection may see any key. */
+  /** The part that is certainly hidden, or null if the connection may see any key. */
   private volatile @Nullable Hidden hidden;
 
   /** Whether the statements that run now are this class's own. */
@@ -70,11 +70,16 @@ final class ForeignKeys {
     return lower.contains("drop") || lower.contains("rename") || lower.contains("foreign_keys");
   }
 
+  /** Returns false if the SQL can run as it is, and need not be cut into statements. */
+  boolean mustExamine(String sql) {
+    return !isIdle() || mayConcern(sql);
+  }
+
   boolean isIdle() {
     return !isOff && edited == null;
   }
 
-  /** Returns what undoes the effect of the pragmas that follow in this transaction. */
+  /** Returns an action that undoes the effect of the pragmas that follow in this transaction. */
   AutoCloseable mark() {
     boolean wasOff = isOff;
     return () -> isOff = wasOff;
@@ -92,7 +97,7 @@ final class ForeignKeys {
    * @param timeout the limit for the wait for the write lock in seconds, or 0 for none
    */
   <T> T run(String sql, int timeout, Work<T> work) throws SQLException {
-    if (isWorking || (isIdle() && !mayConcern(sql))) {
+    if (isWorking || !mustExamine(sql)) {
       return work.run();
     }
     String masked = SqliteText.mask(sql);

@@ -104,10 +104,6 @@ class QueuedConnection extends JDBC4Connection implements ForeignKeys.Owner {
     return keys;
   }
 
-  private boolean needsCare(String sql) {
-    return !foreignKeys().isIdle() || ForeignKeys.mayConcern(sql);
-  }
-
   /** Called before a statement is created, also by the driver's constructor. */
   void beforeStatement() throws SQLException {}
 
@@ -131,7 +127,8 @@ class QueuedConnection extends JDBC4Connection implements ForeignKeys.Owner {
       @Override
       public long executeLargeUpdate(String script) throws SQLException {
         long changes = 0;
-        for (String part : needsCare(script) ? SqliteText.split(script) : List.of(script)) {
+        for (String part :
+            foreignKeys().mustExamine(script) ? SqliteText.split(script) : List.of(script)) {
           changes += super.executeLargeUpdate(part);
         }
         return changes;
@@ -146,7 +143,7 @@ class QueuedConnection extends JDBC4Connection implements ForeignKeys.Owner {
       public long[] executeLargeBatch() throws SQLException {
         List<String> entries =
             IntStream.range(0, batchPos).mapToObj(i -> (String) batch[i]).toList();
-        if (entries.stream().noneMatch(QueuedConnection.this::needsCare)) {
+        if (entries.stream().noneMatch(foreignKeys()::mustExamine)) {
           return runBatch();
         }
         clearBatch();
