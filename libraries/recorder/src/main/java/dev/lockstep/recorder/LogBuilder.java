@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +93,17 @@ public final class LogBuilder {
    * string.
    */
   public LogBuilder withPlainNames() {
-    values = values.withPlainNames();
+    return withPlainNames("name"::equals);
+  }
+
+  /**
+   * Logs each later record whose only component is a string, and that has no sealed interface, as
+   * that string.
+   *
+   * @param component accepts the names of the components to which this applies
+   */
+  public LogBuilder withPlainNames(Predicate<String> component) {
+    values = values.withPlainNames(component);
     return this;
   }
 

@@ -68,9 +68,9 @@ class BadValuesTest {
         };
     return Stream.of(
         Arguments.of(1.5, "a value of java.lang.Double has no counterpart"),
-        Arguments.of('c', "a value of java.lang.Character"),
-        Arguments.of(BigInteger.ONE, "a value of java.math.BigInteger"),
-        Arguments.of(new int[1], "a value of int[]"),
+        Arguments.of(0x1p60, "a value of java.lang.Double"),
+        Arguments.of(BigInteger.TWO.pow(64), "a value of java.math.BigInteger"),
+        Arguments.of(new double[] {0.5}, "inside it, at 1: a value of java.lang.Double"),
         Arguments.of(new Object(), "use a String, boolean, int, Collection, Map, record"),
         Arguments.of(Instant.EPOCH, "set a timeOrigin"),
         Arguments.of(Duration.ofDays(25), "more milliseconds than fit the 32 bits"),

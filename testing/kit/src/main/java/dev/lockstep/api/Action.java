@@ -22,6 +22,9 @@ import java.lang.annotation.Target;
  *       step with that value.
  * </ul>
  *
+ * <p>If the method returns a {@code Future} or a {@code CompletionStage}, the step waits for it,
+ * and its value or exception is that of the method.
+ *
  * <p>The action may be any operator that the next-state relation reaches. Further parameters
  * receive the values that it chooses with {@code \E}, as in {@code void receive(int m)} for {@code
  * Receive == \E m \in msgs : ...}. An {@code Optional} parameter is empty in a branch of the action

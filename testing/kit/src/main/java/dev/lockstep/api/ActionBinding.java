@@ -3,6 +3,7 @@ package dev.lockstep.api;
 import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.DeclaredExceptions;
+import dev.lockstep.driver.internal.FutureResults;
 import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ParameterValues;
@@ -102,7 +103,7 @@ final class ActionBinding {
     this.rules =
         new ActionRules(
             signature.outputPositions(),
-            method.getReturnType() != void.class,
+            FutureResults.resultType(method) != void.class,
             declared.isQuery() || !outputs.isEmpty(),
             declared.onlyIfAllowed());
   }
@@ -125,7 +126,7 @@ final class ActionBinding {
   Optional<Outputs> take(Object driver, List<?> arguments) throws Exception {
     Object result;
     try {
-      result = method.call(driver, inputs(arguments));
+      result = FutureResults.await(method.call(driver, inputs(arguments)));
     } catch (AdapterException | NotApplicableException e) {
       throw e;
     } catch (Exception | Error e) {

@@ -1,6 +1,7 @@
 package dev.lockstep.api;
 
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.driver.internal.FutureResults;
 import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.tlc.internal.names.ActionNames.Operator;
 import java.lang.reflect.Method;
@@ -32,7 +33,7 @@ final class ActionSignature {
     this.leavesOtherChoices = declared.choices().contains(ActionTree.OTHER_CHOICES);
     List<String> listed = ActionTree.appended(declared.choices());
     List<String> parameters = action.parameters();
-    Class<?> result = method.getReturnType();
+    Class<?> result = FutureResults.resultType(method);
     boolean isVoid = result == void.class;
     boolean returnsValue = !isVoid && result != boolean.class && result != Boolean.class;
     require(action.choices().containsAll(listed), "it lists the choices " + listed);

@@ -10,6 +10,7 @@ import dev.lockstep.junit.Calls;
 import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.names.ActionNames.Operator;
+import dev.lockstep.trace.internal.Place;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -247,12 +248,14 @@ final class DriverClass {
     }
     Variable variable = element.getAnnotation(Variable.class);
     if (variable != null) {
-      String given = variable.value().isEmpty() ? member.getName() : variable.value();
+      Place place =
+          variable.value().isEmpty() ? Place.of(member.getName()) : Place.parse(variable.value());
+      String given = place.variable();
       String name =
           ObservedValues.named(given, spec.variables())
               .or(() -> ObservedValues.named(given, new DefinedPlaces(spec).stateFunctions()))
               .orElseThrow(() -> unknown("variable", given, spec.variables()));
-      bind(name, member, variable.absent());
+      bind(new Place(name, place.path()).toString(), member, variable.absent());
     }
     ActionBinding.Declaration.of(element).ifPresent(declared -> bind((Method) member, declared));
   }

@@ -12,7 +12,6 @@ import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.driver.internal.contract.Arguments;
 import dev.lockstep.driver.internal.contract.Driver;
 import dev.lockstep.junit.Calls;
-import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.trace.internal.LoggedValue;
@@ -122,23 +121,12 @@ final class TypedDriver implements Driver, TypedSteps {
     expected.forEach(call -> action(call.name()).check(call));
     expected = Set.of();
     for (Map.Entry<String, VariableBinding> variable : members().variables.entrySet()) {
-      TlaValue value = valueIn(start, variable.getKey());
+      TlaValue value = VariableBinding.valueIn(spec, start, variable.getKey());
       variable.getValue().startWith(value);
       if (bindsByName()) {
         variable.getValue().checkKind(created, value);
       }
     }
-  }
-
-  /** Returns the value of a variable or a definition. One with parameters has no known entries. */
-  private TlaValue valueIn(Map<String, TlaValue> state, String name) {
-    TlaValue value = state.get(name);
-    if (value != null) {
-      return value;
-    }
-    return new DefinedPlaces(spec).hasParameters(name)
-        ? TlaValue.sequence(List.of())
-        : spec.state(state).get(name);
   }
 
   /** Returns the methods that are named after an operator of the spec, but that take no steps. */
@@ -218,7 +206,9 @@ final class TypedDriver implements Driver, TypedSteps {
   public Optional<String> whyUnobservable(Map<String, TlaValue> state) {
     return members().variables.entrySet().stream()
         .filter(one -> one.getValue().hasParameters())
-        .map(one -> one.getValue().whyUnobservable(valueIn(state, one.getKey())))
+        .map(
+            one ->
+                one.getValue().whyUnobservable(VariableBinding.valueIn(spec, state, one.getKey())))
         .flatMap(Optional::stream)
         .findFirst();
   }

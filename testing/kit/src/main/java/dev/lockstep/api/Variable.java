@@ -23,7 +23,8 @@ import java.lang.annotation.Target;
 public @interface Variable {
   /**
    * Returns the variable's name in the spec. By default it is the member's, ignoring case and
-   * underscores.
+   * underscores. As in a log, it may be a part of a variable, such as {@code "lamp/on"} or {@code
+   * "length(log/n1)"}.
    */
   String value() default "";
 

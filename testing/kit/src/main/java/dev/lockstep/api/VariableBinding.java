@@ -5,7 +5,11 @@ import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ParameterValues;
 import dev.lockstep.driver.internal.PlainValues;
 import dev.lockstep.driver.internal.ShownValue;
+import dev.lockstep.observation.internal.values.DefinedPlaces;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.trace.internal.LoggedValue;
+import dev.lockstep.trace.internal.Place;
+import dev.lockstep.trace.internal.Projection;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.lang.reflect.Field;
@@ -49,6 +53,32 @@ final class VariableBinding {
             : null;
     this.values = values;
     this.fillsMaps = !values.isMissing(null);
+  }
+
+  /**
+   * Returns the value at a place. A definition with parameters has no known entries, and neither
+   * has a place that the state lacks.
+   */
+  static TlaValue valueIn(Spec spec, Map<String, TlaValue> state, String text) {
+    TlaValue whole = state.get(text);
+    if (whole != null) {
+      return whole;
+    }
+    Place place = Place.parse(text);
+    Optional<TlaValue> part =
+        new DefinedPlaces(spec).hasParameters(place.variable())
+            ? Optional.empty()
+            : Optional.of(spec.state(state).get(place.variable()));
+    for (Place.Segment segment : place.path()) {
+      part =
+          part.flatMap(
+              outer ->
+                  switch (segment) {
+                    case Place.Key key -> ValueParts.at(outer, List.of(key.text()));
+                    case Projection projection -> projection.of(outer);
+                  });
+    }
+    return part.orElse(TlaValue.sequence(List.of()));
   }
 
   void startWith(TlaValue value) {

@@ -1,9 +1,12 @@
 package dev.lockstep.recorder.internal;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
@@ -32,6 +35,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +51,8 @@ import org.jspecify.annotations.Nullable;
 public final class LogValues {
 
   /** The conversion without a value for "none" and without an origin of times. */
-  public static final LogValues DEFAULT = new LogValues(null, null, name -> name, false, false);
+  public static final LogValues DEFAULT =
+      new LogValues(null, null, name -> name, false, component -> false);
 
   /**
    * The maximum nesting depth of a value. Readers accept 200 levels in a line, and the structure
@@ -86,14 +91,16 @@ public final class LogValues {
   private final @Nullable Long timeOrigin;
   private final UnaryOperator<String> enumSpelling;
   private final boolean addsTypes;
-  private final boolean unwrapsNames;
+
+  /** Accepts the name of a record's only component if the record stands for that string. */
+  private final Predicate<String> unwrapsNames;
 
   private LogValues(
       @Nullable Object none,
       @Nullable Long timeOrigin,
       UnaryOperator<String> enumSpelling,
       boolean addsTypes,
-      boolean unwrapsNames) {
+      Predicate<String> unwrapsNames) {
     this.none = none;
     this.timeOrigin = timeOrigin;
     this.enumSpelling = enumSpelling;
@@ -136,9 +143,12 @@ public final class LogValues {
     return new LogValues(none, timeOrigin, enumSpelling, true, unwrapsNames);
   }
 
-  /** Returns a conversion that replaces a record that has only a {@code String name} with that. */
-  public LogValues withPlainNames() {
-    return new LogValues(none, timeOrigin, enumSpelling, addsTypes, true);
+  /**
+   * Returns a conversion that replaces a record whose only component is a string with that string,
+   * if {@code component} accepts the component's name.
+   */
+  public LogValues withPlainNames(Predicate<String> component) {
+    return new LogValues(none, timeOrigin, enumSpelling, addsTypes, component);
   }
 
   /** Returns whether a type belongs to a sealed interface. */
@@ -147,18 +157,22 @@ public final class LogValues {
         .anyMatch(parent -> parent.isSealed() || isTagged(parent));
   }
 
-  /** Returns whether a record may stand for its only component, a {@code String name}. */
-  public static boolean isName(Class<?> record) {
+  /**
+   * Returns whether a record stands for its only component, which must be a string with a name that
+   * {@code component} accepts.
+   */
+  public static boolean isName(Class<?> record, Predicate<String> component) {
     Component[] all = COMPONENTS.get(record);
     return all.length == 1
-        && all[0].name().equals("name")
+        && component.test(all[0].name())
         && all[0].accessor().getReturnType() == String.class
         && !isTagged(record);
   }
 
   /**
-   * Converts the outermost level of {@code value}. Optionals and atomics are unwrapped, and
-   * numbers, times and ids become an Integer or a String. Any other value is returned as it is.
+   * Converts the outermost level of {@code value}. Optionals and atomics are unwrapped, and whole
+   * numbers, characters, times and ids become an Integer or a String. An array becomes a List. Any
+   * other value is returned as it is.
    */
   public @Nullable Object simplify(@Nullable Object value) throws BadValueException {
     Object plain = unwrap(value);
@@ -173,10 +187,16 @@ public final class LogValues {
         || plain instanceof LongAdder
         || plain instanceof LongAccumulator) {
       return integer(((Number) plain).longValue());
+    } else if (plain instanceof Number number && !(plain instanceof Integer) && isWhole(number)) {
+      return integer(number.longValue());
+    } else if (plain instanceof Character letter) {
+      return letter.toString();
+    } else if (plain != null && plain.getClass().isArray()) {
+      return elements(plain);
     } else if (plain instanceof AtomicBoolean truth) {
       return truth.get();
-    } else if (unwrapsNames && plain instanceof Record record && isName(record.getClass())) {
-      return copyFields(record, 0).get("name");
+    } else if (plain instanceof Record record && isName(record.getClass(), unwrapsNames)) {
+      return copyFields(record, 0).values().iterator().next();
     } else if (plain instanceof UUID) {
       return plain.toString();
     } else if (plain instanceof Duration duration) {
@@ -202,6 +222,23 @@ public final class LogValues {
       return IntStream.range(0, array.length()).mapToObj(array::get).toList();
     }
     return plain;
+  }
+
+  /** Returns whether a number equals its long value. A large double may have been rounded. */
+  private static boolean isWhole(Number number) {
+    return switch (number) {
+      case BigInteger whole -> whole.bitLength() < Long.SIZE;
+      case BigDecimal decimal -> decimal.compareTo(BigDecimal.valueOf(decimal.longValue())) == 0;
+      default -> number.doubleValue() == number.intValue();
+    };
+  }
+
+  private static List<@Nullable Object> elements(Object array) {
+    List<@Nullable Object> elements = new ArrayList<>();
+    for (int i = 0; i < Array.getLength(array); i++) {
+      elements.add(Array.get(array, i));
+    }
+    return elements;
   }
 
   private static @Nullable Object unwrap(@Nullable Object value) throws BadValueException {
@@ -376,7 +413,7 @@ public final class LogValues {
     return new BadValueException(
         describe(value)
             + " has no counterpart in a log; use a String, boolean, int, Collection, Map, record,"
-            + " enum, Optional, long, UUID, Instant, Duration or an atomic",
+            + " enum, Optional, whole number, array, UUID, Instant, Duration or an atomic",
         null);
   }
 

@@ -226,6 +226,10 @@ public final class Definition {
     return settings.hidden.isEmpty() ? mapping().hidden().actions() : Set.copyOf(settings.hidden);
   }
 
+  boolean hasMapping() {
+    return !settings.mapping.isEmpty();
+  }
+
   public Mapping mapping() throws SpecException, IOException, TraceException {
     if (settings.mapping.isEmpty()) {
       return Mapping.NONE;

@@ -58,7 +58,8 @@ public final class LogChecker {
         header.get().spec().orElseThrow(),
         header.get().protocol().orElse(null),
         constants,
-        spellings.get());
+        spellings.get(),
+        definition.hasMapping());
   }
 
   private static Object plain(LoggedValue value) {

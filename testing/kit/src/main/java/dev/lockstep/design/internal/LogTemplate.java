@@ -12,16 +12,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * The header of a design's logs and the strings of its spec, in a form that a JVM without the spec
  * can use.
+ *
+ * @param isMapped whether a mapping translates the logs, and so may read fields that the spec lacks
  */
 public record LogTemplate(
-    String spec, @Nullable String protocol, Map<String, Object> constants, Set<String> spellings)
+    String spec,
+    @Nullable String protocol,
+    Map<String, Object> constants,
+    Set<String> spellings,
+    boolean isMapped)
     implements Serializable {
   /** Returns a builder for a log with this header. */
   public LogBuilder newLog() {
     LogBuilder builder = TraceLog.of(spec);
     constants.forEach(builder::constant);
     builder = spellings.contains("type") ? builder.withRecordTypes() : builder;
-    builder = spellings.contains("name") ? builder : builder.withPlainNames();
+    builder = builder.withPlainNames(this::isPlainName);
     return protocol == null ? builder : builder.protocol(protocol);
   }
 
@@ -31,6 +37,11 @@ public record LogTemplate(
         LogValues.DEFAULT.withEnumSpelling(
             name -> EnumSpelling.otherSpelling(name, spellings).orElse(name));
     values = spellings.contains("type") ? values.withRecordTypes() : values;
-    return spellings.contains("name") ? values : values.withPlainNames();
+    return values.withPlainNames(this::isPlainName);
+  }
+
+  /** Returns whether a record with only this component can stand for no record of the spec. */
+  private boolean isPlainName(String component) {
+    return !spellings.contains(component) && (!isMapped || component.equals("name"));
   }
 }

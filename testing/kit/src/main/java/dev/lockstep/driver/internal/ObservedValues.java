@@ -6,10 +6,8 @@ import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import dev.lockstep.value.internal.Codec;
-import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -233,27 +230,19 @@ public final class ObservedValues {
     }
     return switch (plain) {
       case TlaValue same -> same;
-      case String text -> value instanceof String ? TlaValue.of(text) : id(text, value);
+      case String text ->
+          value instanceof String || value instanceof Character
+              ? TlaValue.of(text)
+              : id(text, value);
       case Integer number -> TlaValue.of(number);
       case Boolean truth -> TlaValue.of(truth);
       case Enum<?> constant -> codec.encode(constant);
-      case Character letter -> TlaValue.of(letter.toString());
-      case BigDecimal number when number.compareTo(BigDecimal.valueOf(number.intValue())) == 0 ->
-          TlaValue.of(number.intValue());
-      case Number number
-          when !(number instanceof BigDecimal) && number.doubleValue() == number.intValue() ->
-          TlaValue.of(number.intValue());
       case Number number ->
           throw new IllegalArgumentException(
               "TLC has no fractions and only 32 bits, so it lacks " + number);
       case Collection<?> items -> collection(items, depth, pass);
       case Map<?, ?> map -> function(map, depth, pass);
       case Record record -> record(record, depth, pass);
-      case Object array when array.getClass().isArray() ->
-          TlaValue.sequence(
-              IntStream.range(0, Array.getLength(array))
-                  .mapToObj(i -> encode(Array.get(array, i), depth + 1, pass))
-                  .toList());
       default ->
           throw new IllegalArgumentException(
               "a Java "
@@ -355,7 +344,8 @@ public final class ObservedValues {
       String name = record.getClass().getSimpleName();
       fields.putIfAbsent(TYPE, TlaValue.of(named(name, texts).orElse(name)));
     }
-    return LogValues.isName(record.getClass())
+    return LogValues.isName(
+            record.getClass(), field -> field.equals("name") || !texts.contains(field))
         ? fields.values().iterator().next()
         : TlaValue.record(fields);
   }

@@ -59,6 +59,8 @@ public final class ParameterValues {
     add(value -> BigInteger.valueOf(number(value)).shortValueExact(), short.class, Short.class);
     add(value -> BigInteger.valueOf(number(value)).byteValueExact(), byte.class, Byte.class);
     add(value -> (double) number(value), double.class, Double.class);
+    add(value -> (float) number(value), float.class, Float.class);
+    add(ParameterValues::character, char.class, Character.class);
     add(value -> new BigInteger(Integer.toString(number(value))), BigInteger.class);
     add(value -> new BigDecimal(number(value)), BigDecimal.class);
     add(value -> as(TlaValue.Bool.class, value, "a boolean").value(), boolean.class, Boolean.class);
@@ -220,7 +222,7 @@ public final class ParameterValues {
             .orElseThrow();
     canonical.trySetAccessible();
     return value -> {
-      boolean isName = LogValues.isName(type) && !(value instanceof TlaValue.RecordOf);
+      boolean isName = LogValues.isName(type, any -> true) && !(value instanceof TlaValue.RecordOf);
       Object[] arguments = new Object[parts.size()];
       Arrays.setAll(
           arguments,
@@ -269,6 +271,13 @@ public final class ParameterValues {
     return value instanceof TlaValue.ModelValue id
         ? ObservedValues.uuid(id.name()).getLeastSignificantBits()
         : number(value);
+  }
+
+  private static char character(TlaValue value) {
+    if (text(value).length() != 1) {
+      throw mismatch(value, "a single character");
+    }
+    return text(value).charAt(0);
   }
 
   private static int number(TlaValue value) {

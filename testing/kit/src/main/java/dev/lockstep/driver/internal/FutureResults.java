@@ -1,0 +1,52 @@
+package dev.lockstep.driver.internal;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Treats a method that returns a future as one that blocks until it has the future's result. */
+public final class FutureResults {
+  private FutureResults() {}
+
+  /**
+   * Returns the type of a method's result, which for a future is its type argument. A future of
+   * {@code Void} has the result type {@code void}.
+   */
+  public static Class<?> resultType(Method method) {
+    Class<?> type = method.getReturnType();
+    if (!Future.class.isAssignableFrom(type) && !CompletionStage.class.isAssignableFrom(type)) {
+      return type;
+    }
+    if (method.getGenericReturnType() instanceof ParameterizedType future
+        && future.getActualTypeArguments().length == 1
+        && future.getActualTypeArguments()[0] instanceof Class<?> content) {
+      return content == Void.class ? void.class : content;
+    }
+    return Object.class;
+  }
+
+  /**
+   * Waits for a future and returns its result, or throws what it has failed with. Any other object
+   * is returned as it is.
+   */
+  public static @Nullable Object await(@Nullable Object result) throws Exception {
+    try {
+      return switch (result) {
+        // A minimal stage is a Future, but refuses the call of get.
+        case CompletionStage<?> stage -> stage.toCompletableFuture().get();
+        case Future<?> future -> future.get();
+        case null, default -> result;
+      };
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      if (cause instanceof Error error) {
+        throw error;
+      }
+      throw cause instanceof Exception thrown ? thrown : e;
+    }
+  }
+}
