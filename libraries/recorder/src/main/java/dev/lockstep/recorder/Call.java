@@ -105,11 +105,19 @@ public final class Call {
   }
 
   /**
-   * Ends a call that had no effect. Only its observed values are checked. To check that the refusal
-   * was justified, give the spec an action for it, and use {@link #endAs}.
+   * Ends a call that had no effect because its action was disabled. The spec must have a moment
+   * during the call at which that is so, or at which the action is an update that changes nothing.
    */
   public void refused() {
     event.recordCall(LineEncoder.CallLine.REFUSED, id);
+  }
+
+  /**
+   * Ends a call that had no effect for a reason that the spec leaves out, such as a timeout. Only
+   * its observed values are checked.
+   */
+  public void gaveUp() {
+    event.recordCall(LineEncoder.CallLine.GAVE_UP, id);
   }
 
   /** Ends a call that may have taken effect by now, as it was begun, but cannot do so later. */

@@ -72,6 +72,7 @@ final class LineEncoder {
     BEGIN,
     END,
     REFUSED,
+    GAVE_UP,
     FAILED,
     UNKNOWN
   }
@@ -126,10 +127,12 @@ final class LineEncoder {
         json.writeString(node);
       }
       writeStep(json, event);
-      if (kind == CallLine.REFUSED && event.action == null) {
+      if ((kind == CallLine.REFUSED || kind == CallLine.GAVE_UP) && event.action == null) {
         json.writeArrayFieldStart("steps");
         json.writeEndArray();
       } else if (kind == CallLine.REFUSED) {
+        json.writeStringField("refused", "disabled");
+      } else if (kind == CallLine.GAVE_UP) {
         json.writeBooleanField("refused", true);
       }
     };

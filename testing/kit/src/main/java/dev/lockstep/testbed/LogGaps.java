@@ -75,7 +75,7 @@ record LogGaps(
                 && (isLenient
                     || (crash.isInLastEvent && crash.lastEventLines.getLast() == event.line()));
       }
-      boolean isStep = event.steps().stuttering() != Steps.Stuttering.ALWAYS;
+      boolean isStep = !event.steps().isNoStep();
       allowed.add(mayBeUnfinished && isStep ? optional(event) : event);
       previousLine = event.line();
     }

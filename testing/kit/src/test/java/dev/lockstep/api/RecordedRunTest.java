@@ -59,7 +59,7 @@ final class RecordedRunTest {
     List<Workload<TraceLog>> workloads =
         List.of(
             log -> {},
-            log -> log.begin("Claim", "x").refused(),
+            log -> log.begin("Claim", "x").gaveUp(),
             log -> log.begin("Claim", "x").unknown(),
             log -> {
               claim(log, "x");
@@ -70,6 +70,28 @@ final class RecordedRunTest {
     assertThat(workloads)
         .map(OWNERS::record)
         .allMatch(result -> result.verdict() == Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  void a_refusal_needs_a_moment_at_which_its_action_is_disabled() {
+    Design jar = Design.of("design/Jar.tla").strict();
+    Result wrong = jar.record(log -> overlap(log, "Add", "Add"));
+
+    wrong.assertViolated();
+    assertThat(wrong.toString()).contains("Add was refused, although it is enabled", "gaveUp()");
+    // The moment may come before or after a call that overlaps.
+    jar.record(log -> overlap(log, "Take", "Add")).assertHolds();
+    jar.record(log -> overlap(log, "Add", "Add", "Add")).assertHolds();
+    // An update that changes nothing may be refused, but a read may not, whatever its result is.
+    jar.record(log -> overlap(log, "Clear", "Add")).assertHolds();
+    jar.record(log -> overlap(log, "Count", "Add")).assertViolated();
+  }
+
+  /** Records a refused call, during which the other calls take effect. */
+  private static void overlap(TraceLog log, String refused, String... others) {
+    Call call = log.begin(refused);
+    List.of(others).forEach(other -> log.begin(other).end());
+    call.endIf(false);
   }
 
   @Test

@@ -136,6 +136,9 @@ final class TraceEntries {
     if (event.steps().stuttering() == Stuttering.IF_IMPOSSIBLE) {
       throw unsupported("an event that is no step if its step is impossible");
     }
+    if (event.steps().stuttering() == Stuttering.DISABLED) {
+      throw unsupported("a refusal that needs a disabled action");
+    }
     if (calls.stream().anyMatch(call -> call.alternatives().size() > 1)) {
       throw unsupported("an event that is one of several actions");
     }

@@ -29,7 +29,7 @@ final class EventReductions {
   static boolean isIdentifiedWithoutValues(TraceEvent event, Map<String, List<String>> parameters) {
     Steps steps = event.steps();
     return steps.calls().isEmpty()
-        ? steps.stuttering() == Steps.Stuttering.ALWAYS
+        ? steps.isNoStep()
         : steps.calls().stream()
             .allMatch(
                 call ->

@@ -98,7 +98,8 @@ final class ObstacleFinder {
         yield new Found(List.of(), state, all.stream().distinct().toList(), true);
       }
       case Reason.UnknownAction ignored -> new Found(List.of(), state, List.of(), true);
-      case Reason.UnknownArgument ignored -> new Found(List.of(), state, List.of(), true);
+      case Reason.UnknownArgument _, Reason.WrongRefusal _ ->
+          new Found(List.of(), state, List.of(), true);
       case Reason.InitialStateImpossible ignored -> new Found(List.of(), state, List.of(), true);
     };
   }

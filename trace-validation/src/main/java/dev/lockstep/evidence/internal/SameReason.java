@@ -38,7 +38,7 @@ public interface SameReason {
                     whole.reason() instanceof Reason.InvariantBroken before
                         && before.invariant().equals(now.invariant());
                 case Reason.UnknownAction ignored -> true;
-                case Reason.UnknownArgument ignored -> true;
+                case Reason.UnknownArgument _, Reason.WrongRefusal _ -> true;
                 case Reason.OrderImpossible ignored -> true;
               };
 

@@ -252,7 +252,7 @@ public final class ValidationText {
                   .filter(nearest -> !unknown.isUnused())
                   .map(nearest -> "    Did you mean " + nearest + "?")
                   .orElseGet(() -> "    Its actions: " + String.join(", ", unknown.known())));
-      case Reason.UnknownArgument ignored -> {}
+      case Reason.UnknownArgument _, Reason.WrongRefusal _ -> {}
       case Reason.NotEnabled worded when isWorded(worded) ->
           worded.conjuncts().forEach(guard -> lines.accept("    rule: " + place(guard.conjunct())));
       case Reason.NotEnabled notEnabled -> {

@@ -3,7 +3,6 @@ package dev.lockstep.search.internal;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.SpecState;
-import dev.lockstep.trace.internal.Steps;
 import dev.lockstep.trace.internal.TraceEvent;
 import dev.lockstep.trace.internal.TraceException;
 import java.util.ArrayList;
@@ -78,7 +77,7 @@ final class DraftEntries {
   }
 
   private static boolean isStepWithoutName(TraceEvent event) {
-    return event.action().isEmpty() && event.steps().stuttering() != Steps.Stuttering.ALWAYS;
+    return event.action().isEmpty() && !event.steps().isNoStep();
   }
 
   /** Returns the cut after a position. */

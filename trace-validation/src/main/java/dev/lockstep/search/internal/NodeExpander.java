@@ -2,6 +2,7 @@ package dev.lockstep.search.internal;
 
 import dev.lockstep.observation.internal.EventFilter;
 import dev.lockstep.observation.internal.Observations;
+import dev.lockstep.observation.internal.Refusals;
 import dev.lockstep.observation.internal.SpecWithLatitude;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -297,11 +298,12 @@ final class NodeExpander {
         steps.stuttering() != Steps.Stuttering.NEVER
             && before.agrees(node.searchState())
             && (steps.stuttering() != Steps.Stuttering.IF_IMPOSSIBLE
-                || !isPossible(node.searchState(), steps.calls()));
+                || !isPossible(node.searchState(), steps.calls()))
+            && !Refusals.isUnjustified(spec, node.searchState(), steps);
     if (stutters) {
       sink.accept(successor(node, null, event, node.searchState(), number));
     }
-    if (steps.stuttering() == Steps.Stuttering.ALWAYS) {
+    if (steps.isNoStep()) {
       report(event, node, stutters);
       return;
     }

@@ -53,7 +53,7 @@ final class EventLineParser {
   private Optional<List<LoggedCall>> steps = Optional.empty();
   private boolean optional;
   private Steps.Stuttering stuttering = Steps.Stuttering.NEVER;
-  private boolean refused;
+  private Steps.Stuttering refusal = Steps.Stuttering.NEVER;
   private SortedMap<Place, LoggedValue> state = new TreeMap<>();
   private final SortedMap<String, List<Change>> delta = new TreeMap<>();
   private final List<Claim> claims = new ArrayList<>();
@@ -178,7 +178,7 @@ final class EventLineParser {
 
   private void checkCall(OpenCalls calls) throws TraceException {
     boolean hasResult =
-        refused
+        refusal != Steps.Stuttering.NEVER
             || optional
             || steps.isPresent()
             || !state.isEmpty()
@@ -261,7 +261,7 @@ final class EventLineParser {
         stuttering = stuttering();
         optional = stuttering != Steps.Stuttering.NEVER;
       }
-      case "refused" -> refused = json.truth(name);
+      case "refused" -> refusal = refusal();
       case "state" -> state = places(json);
       case "delta" -> json.object(name, variable -> delta.put(variable, changes()));
       case "claims" -> json.array(name, index -> claims.add(PatternJson.claim(json)));
@@ -297,14 +297,14 @@ final class EventLineParser {
               + " in \"steps\"",
           null);
     }
-    if (refused) {
+    if (refusal != Steps.Stuttering.NEVER) {
       if (call.isEmpty() || optional) {
         throw json.fail(
             "\"refused\" belongs to an event with \"action\", and without \"steps\" and"
                 + " \"optional\"",
             null);
       }
-      return Steps.refused(call.get());
+      return new Steps(List.of(call.get()), refusal);
     }
     List<LoggedCall> calls = call.isPresent() ? List.of(call.get()) : steps.orElse(List.of());
     if (steps.isPresent() && calls.isEmpty()) {
@@ -314,6 +314,16 @@ final class EventLineParser {
       return Steps.NONE;
     }
     return new Steps(calls, stuttering);
+  }
+
+  private Steps.Stuttering refusal() throws TraceException {
+    if (!json.atString()) {
+      return json.truth("refused") ? Steps.Stuttering.ALWAYS : Steps.Stuttering.NEVER;
+    }
+    if (!json.string("refused").equals("disabled")) {
+      throw json.failAtLast("\"refused\" must be true, false or \"disabled\"", null);
+    }
+    return Steps.Stuttering.DISABLED;
   }
 
   private Steps.Stuttering stuttering() throws TraceException {

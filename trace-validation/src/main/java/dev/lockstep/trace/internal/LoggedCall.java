@@ -90,6 +90,17 @@ public record LoggedCall(
         like);
   }
 
+  /**
+   * Returns this call with unknown values for the last arguments that it lacks, such as results.
+   */
+  public LoggedCall paddedTo(int arity) {
+    List<LoggedValue> all = new ArrayList<>(arguments.orElse(List.of()));
+    while (all.size() < arity) {
+      all.add(new LoggedValue.Nothing());
+    }
+    return new LoggedCall(action, Optional.of(all), like);
+  }
+
   /** Returns the calls that were given to {@link #oneOf}, or else only this call. */
   public List<LoggedCall> alternatives() {
     if (!action.contains(OR)) {

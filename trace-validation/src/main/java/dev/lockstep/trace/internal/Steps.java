@@ -21,6 +21,8 @@ public record Steps(List<LoggedCall> calls, Stuttering stuttering) {
     MAYBE,
     /** The event is not a step of the spec. Its observed values hold in the current state. */
     ALWAYS,
+    /** Like {@link #ALWAYS}, but the spec must give a reason to refuse the event's calls. */
+    DISABLED,
     /**
      * The event is a step in the states in which the spec allows its calls, and no step in the
      * others.
@@ -49,7 +51,12 @@ public record Steps(List<LoggedCall> calls, Stuttering stuttering) {
 
   /** Returns whether this is an attempt that was refused. */
   public boolean isRefused() {
-    return stuttering == Stuttering.ALWAYS && !calls.isEmpty();
+    return isNoStep() && !calls.isEmpty();
+  }
+
+  /** Returns whether the event is never a step. */
+  public boolean isNoStep() {
+    return stuttering == Stuttering.ALWAYS || stuttering == Stuttering.DISABLED;
   }
 
   /** Returns whether the event may be a step, and may also be none. */
@@ -72,7 +79,7 @@ public record Steps(List<LoggedCall> calls, Stuttering stuttering) {
     if (isRefused()) {
       return calls.getFirst() + ", which was refused";
     }
-    if (stuttering == Stuttering.ALWAYS) {
+    if (isNoStep()) {
       return "an observation without a step";
     }
     return calls.isEmpty()

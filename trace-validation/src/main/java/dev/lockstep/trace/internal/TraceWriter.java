@@ -135,8 +135,12 @@ public final class TraceWriter implements Closeable, Flushable {
   private static void steps(JsonGenerator json, Steps steps) throws IOException {
     if (steps.isRefused()) {
       call(json, steps.calls().getFirst());
-      json.writeBooleanField("refused", true);
-    } else if (steps.composed() || steps.stuttering() == Steps.Stuttering.ALWAYS) {
+      if (steps.stuttering() == Steps.Stuttering.DISABLED) {
+        json.writeStringField("refused", "disabled");
+      } else {
+        json.writeBooleanField("refused", true);
+      }
+    } else if (steps.composed() || steps.isNoStep()) {
       calls(json, steps.calls());
     } else if (!steps.calls().isEmpty()) {
       call(json, steps.calls().getFirst());

@@ -56,7 +56,7 @@ public final class ReasonWriter {
         unknown.nearest().ifPresent(nearest -> node.put("nearest", nearest));
         unknown.known().forEach(node.putArray("known")::add);
       }
-      case Reason.UnknownArgument ignored -> {}
+      case Reason.UnknownArgument _, Reason.WrongRefusal _ -> {}
       case Reason.NotEnabled notEnabled -> {
         ArrayNode conjuncts = node.putArray("conjuncts");
         notEnabled.conjuncts().forEach(conjunct -> conjuncts.add(conjunct(conjunct)));

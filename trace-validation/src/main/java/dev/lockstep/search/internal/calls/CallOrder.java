@@ -4,7 +4,6 @@ import dev.lockstep.formats.internal.LogErrors;
 import dev.lockstep.formats.internal.ReaderStates;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.trace.internal.LoggedCall;
-import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.Origin;
 import dev.lockstep.trace.internal.Steps;
 import dev.lockstep.trace.internal.TraceEvent;
@@ -256,7 +255,7 @@ public final class CallOrder implements AutoCloseable {
    * its action, were never logged.
    */
   private Steps possibleSteps(Steps begun, boolean hasEnd) {
-    if (begun.stuttering() == Steps.Stuttering.ALWAYS) {
+    if (begun.isNoStep()) {
       return begun;
     }
     Steps.Stuttering stuttering = hasEnd ? Steps.Stuttering.MAYBE : begun.stuttering();
@@ -266,11 +265,7 @@ public final class CallOrder implements AutoCloseable {
       if (parameters == null) {
         return new Steps(List.of(), stuttering);
       }
-      List<LoggedValue> arguments = new ArrayList<>(call.arguments().orElse(List.of()));
-      while (arguments.size() < parameters.size()) {
-        arguments.add(new LoggedValue.Nothing());
-      }
-      calls.add(new LoggedCall(call.action(), Optional.of(arguments), call.like()));
+      calls.add(call.paddedTo(parameters.size()));
     }
     return new Steps(calls, stuttering);
   }

@@ -3,6 +3,7 @@ package dev.lockstep.validation.internal.explanation;
 import dev.lockstep.observation.internal.Difference;
 import dev.lockstep.observation.internal.EventFilter;
 import dev.lockstep.observation.internal.Observations;
+import dev.lockstep.observation.internal.Refusals;
 import dev.lockstep.search.internal.Node;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -143,9 +144,18 @@ final class EventDiagnoser {
   private ReasonAtNode explainSteps(TraceEvent event, List<Node> nodes, int matched, String note)
       throws SpecException {
     List<Source> sources = withTied(nodes, event.tied());
-    if (event.steps().stuttering() == Steps.Stuttering.ALWAYS) {
-      return nearest(event, sources.stream().map(EventDiagnoser::stuttering).toList())
-          .orElseThrow(() -> new IllegalStateException("there is no state to observe"));
+    if (event.steps().isNoStep()) {
+      List<Candidate> justified =
+          sources.stream()
+              .filter(source -> !Refusals.isUnjustified(spec, source.state(), event.steps()))
+              .map(EventDiagnoser::stuttering)
+              .toList();
+      return nearest(event, justified)
+          .orElseGet(
+              () ->
+                  new ReasonAtNode(
+                      new Reason.WrongRefusal(event.steps().calls().getFirst().toString()),
+                      Optional.of(nodes.getFirst())));
     }
     List<LoggedCall> calls = event.steps().calls();
     if (calls.isEmpty()) {

@@ -27,6 +27,10 @@ public final class Advice {
       case Reason.UnknownArgument ignored ->
           "log the values of the spec's constants, or translate them with --mapping, or add the"
               + " value to the constant in the configuration.";
+      case Reason.WrongRefusal _ ->
+          "look at why the implementation refused the call. If it may do so for a reason that the"
+              + " spec leaves out, such as a timeout, end the call with gaveUp(), or log"
+              + " \"refused\":true.";
       case Reason.NotEnabled step when step.wording().isPresent() ->
           "look at what the implementation did at these lines, and whether the log has all events"
               + " of all nodes from the start, in their order.";

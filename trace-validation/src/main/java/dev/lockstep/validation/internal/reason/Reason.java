@@ -69,6 +69,23 @@ public sealed interface Reason {
   }
 
   /**
+   * The code has refused a call that the spec allows.
+   *
+   * @param call the action as logged
+   */
+  record WrongRefusal(String call) implements Reason {
+    @Override
+    public String kind() {
+      return "wrong-refusal";
+    }
+
+    @Override
+    public String sentence() {
+      return call + " was refused, although it is enabled";
+    }
+  }
+
+  /**
    * No instance of the action is enabled.
    *
    * @param call the action as logged

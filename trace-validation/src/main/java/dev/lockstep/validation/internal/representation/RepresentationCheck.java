@@ -244,7 +244,7 @@ public final class RepresentationCheck {
               .filter(starts::add)
               .toList();
     }
-    if (event.steps().stuttering() == Steps.Stuttering.ALWAYS) {
+    if (event.steps().isNoStep()) {
       return starts;
     }
     Set<Reached> targets = new LinkedHashSet<>();

@@ -117,7 +117,7 @@ public final class CheckedSource extends DerivedSource implements ReportsOmissio
         || !event.claims().isEmpty()
         || !event.delta().isEmpty()
         || (!event.steps().calls().isEmpty()
-            && stuttering != Steps.Stuttering.ALWAYS
+            && !event.steps().isNoStep()
             && stuttering != Steps.Stuttering.MAYBE);
   }
 

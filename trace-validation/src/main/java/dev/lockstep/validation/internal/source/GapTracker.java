@@ -6,6 +6,7 @@ import dev.lockstep.search.internal.Schedule;
 import dev.lockstep.search.internal.ViolationListener;
 import dev.lockstep.search.internal.calls.CallOrder;
 import dev.lockstep.tlc.internal.spec.SpecState;
+import dev.lockstep.trace.internal.Steps;
 import dev.lockstep.trace.internal.TraceEvent;
 import dev.lockstep.trace.internal.TraceException;
 import dev.lockstep.validation.internal.representation.RecentRanges;
@@ -76,7 +77,7 @@ public final class GapTracker implements Schedule, ViolationListener {
     ranges.add(event, state);
     if (isTaken) {
       rejections.check.examineTaken(event, state);
-      if (event.steps().isRefused()) {
+      if (event.steps().isRefused() && event.steps().stuttering() == Steps.Stuttering.ALWAYS) {
         refusals.add(event, state);
       }
     } else if ((isMerged || calls.count() > 0) && violatedAfter < 0) {

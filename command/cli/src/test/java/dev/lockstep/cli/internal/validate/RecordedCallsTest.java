@@ -107,7 +107,7 @@ class RecordedCallsTest {
         record(
             log -> {
               log.begin("Free");
-              log.begin("Hold", 1).refused();
+              log.begin("Hold", 1).gaveUp();
             });
 
     run("validate", failed, thrown, unended)
