@@ -1,6 +1,7 @@
 package dev.lockstep.value;
 
 import dev.lockstep.value.internal.DeferredSet;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code toString} returns TLA+ syntax. The elements of sets and the fields of records are in
  * the total order {@link #ORDER}, so equal values print the same on every machine.
  */
-public sealed interface TlaValue {
+public sealed interface TlaValue extends Serializable {
 
   /** A total order over all values: by kind, then by content. It has no meaning in TLA+. */
-  Comparator<TlaValue> ORDER = TlaOrder::compare;
+  Comparator<TlaValue> ORDER = (Comparator<TlaValue> & Serializable) TlaOrder::compare;
 
   /** {@code TRUE} or {@code FALSE}. */
   record Bool(boolean value) implements TlaValue {
@@ -85,6 +86,11 @@ public sealed interface TlaValue {
     @Override
     public int hashCode() {
       return elements.hashCode();
+    }
+
+    /** Computes the elements of a deferred set, which cannot be serialised. */
+    private Object writeReplace() {
+      return elements instanceof DeferredSet ? set(elements) : this;
     }
 
     @Override

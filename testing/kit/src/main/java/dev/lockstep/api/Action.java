@@ -74,4 +74,11 @@ public @interface Action {
    * not tested.
    */
   boolean onlyIfAllowed() default false;
+
+  /**
+   * Returns whether the method waits until the spec allows its step, as {@code take} waits for an
+   * element. A drive or a walk then calls it only where the step is allowed. A race calls it
+   * anywhere, and even a {@code void} method has taken its step when it returns.
+   */
+  boolean blocks() default false;
 }

@@ -58,7 +58,7 @@ final class ActionBinding {
                   List.of(action.choices()),
                   action.absent(),
                   List.of(action.refusedBy()),
-                  action.onlyIfAllowed(),
+                  action.onlyIfAllowed() || action.blocks(),
                   false));
     }
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.api;
 
+import dev.lockstep.calls.internal.CallSpecs;
 import dev.lockstep.causality.Order;
 import dev.lockstep.check.internal.AcceptedWarnings;
 import dev.lockstep.common.internal.result.Strictness;
@@ -52,6 +53,13 @@ import java.util.stream.Stream;
  */
 @CheckReturnValue
 public final class Design {
+  static {
+    CallSpecs.install(
+        (design, type) ->
+            (design instanceof Drive drive ? drive : ((Design) design).driver(Object::new))
+                .callSpec(type));
+  }
+
   private final Definition definition;
   private final LogChecker logs;
   private final HistoryCheck histories;

@@ -1,5 +1,6 @@
 package dev.lockstep.api;
 
+import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.common.internal.text.TextStyle;
@@ -306,9 +307,40 @@ public final class Drive {
     return new Drive(design, factory, options.andThen(option));
   }
 
-  private Result execute(String verb, Consumer<Settings> plan) {
+  /** Loads the spec, and binds a driver's class to it. The caller closes the result. */
+  CallSpec<?> callSpec(Class<?> type) {
+    // A plan limits the search for actions without a method, because the model may be infinite.
+    Settings settings = settings(all -> all.request.plan(new WalkPlan.Script(List.of())));
+    DriveRequest request = request(settings);
+    return Failures.unchecked(
+        () -> {
+          BoundedModel model = design.boundedModel();
+          try {
+            return new TypedMethods(
+                    type,
+                    driver(model, settings),
+                    model,
+                    settings.timeOrigin,
+                    settings.absent.orElse(""))
+                .bind(request);
+          } catch (DriverException | SpecException | RuntimeException e) {
+            model.close();
+            throw e instanceof DriverException misfit ? badDriver(misfit) : e;
+          }
+        });
+  }
+
+  private static IllegalArgumentException badDriver(DriverException e) {
+    return new IllegalArgumentException((e.getMessage() + "\n  " + e.hint()).strip(), e.getCause());
+  }
+
+  private Settings settings(Consumer<Settings> plan) {
     Settings settings = new Settings();
     options.andThen(plan).accept(settings);
+    return settings;
+  }
+
+  private DriveRequest request(Settings settings) {
     settings.declared = settings.declared.withHidden(Failures.unchecked(design::hiddenActions));
     settings.steps.ifPresent(settings.request::moreSteps);
     settings.maxLength.ifPresent(settings.request::maxLength);
@@ -316,14 +348,18 @@ public final class Drive {
         new Budget(
             design.maxStates().orElse(DriveRequest.DEFAULT_MAX_STATES),
             design.timeLimit().orElse(settings.defaultTimeLimit));
-    DriveRequest request =
-        settings
-            .request
-            .budget(budget)
-            .freedom(Freedom.of(settings.mayRefuse, settings.mayAccept))
-            .declare(settings.declared)
-            .strict(design.strict())
-            .build();
+    return settings
+        .request
+        .budget(budget)
+        .freedom(Freedom.of(settings.mayRefuse, settings.mayAccept))
+        .declare(settings.declared)
+        .strict(design.strict())
+        .build();
+  }
+
+  private Result execute(String verb, Consumer<Settings> plan) {
+    Settings settings = settings(plan);
+    DriveRequest request = request(settings);
     return Failures.unchecked(
         () -> {
           try (BoundedModel model = design.boundedModel()) {
@@ -338,8 +374,7 @@ public final class Drive {
                   : withUncalled(result, driver.uncalledMethods());
             }
           } catch (DriverException e) {
-            throw new IllegalArgumentException(
-                (e.getMessage() + "\n  " + e.hint()).strip(), e.getCause());
+            throw badDriver(e);
           } catch (OutOfMemoryError e) {
             return outOfMemory(e);
           }

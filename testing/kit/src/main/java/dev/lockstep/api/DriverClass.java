@@ -37,6 +37,11 @@ final class DriverClass {
 
   final Map<String, ActionBinding> actions = new HashMap<>();
   final Map<String, VariableBinding> variables = new LinkedHashMap<>();
+
+  /** The members behind {@link #actions} and {@link #variables}. */
+  final Map<String, Method> methods = new HashMap<>();
+
+  final Map<String, Member> shown = new LinkedHashMap<>();
   final List<Field> callsFields = new ArrayList<>();
   final boolean byName;
 
@@ -263,6 +268,7 @@ final class DriverClass {
   private void bind(String name, Member member, String absent) {
     var binding = new VariableBinding(type, member, conversion(absent), !absent.isEmpty());
     Design.require(variables.put(name, binding) == null, "another member also shows " + name);
+    shown.put(name, member);
   }
 
   private void bind(Method method, ActionBinding.Declaration declared) {
@@ -270,6 +276,7 @@ final class DriverClass {
     String name =
         action(given).orElseThrow(() -> unknown("action", given, tree.names(Operator::isLabel)));
     Design.require(claimed.add(name), "another method also takes " + name);
+    methods.put(name, method);
     actions.put(
         name,
         new ActionBinding(type, method, declared, tree.get(name), conversion(declared.absent())));

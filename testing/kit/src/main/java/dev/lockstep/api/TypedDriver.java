@@ -45,6 +45,7 @@ final class TypedDriver implements Driver, TypedSteps {
   private List<Diagnostic> warnings = List.of();
   private @Nullable DriverClass members;
   private @Nullable Object instance;
+  private @Nullable Class<?> onlyClass;
   private boolean isInitial;
 
   TypedDriver(
@@ -105,8 +106,17 @@ final class TypedDriver implements Driver, TypedSteps {
     start = state;
   }
 
+  /** Makes {@link #init} bind this class, and create no object. */
+  void bindWithoutInstance(Class<?> type) {
+    onlyClass = type;
+  }
+
   @Override
   public void init(Setup setup) throws Exception {
+    if (onlyClass != null) {
+      members = new DriverClass(onlyClass, spec, values, exempt, unsupported.keySet());
+      return;
+    }
     close();
     Object created = factory.apply(setup);
     if (created == null) {
@@ -149,6 +159,9 @@ final class TypedDriver implements Driver, TypedSteps {
 
   @Override
   public Map<String, ?> observe() throws Exception {
+    if (onlyClass != null) {
+      return Map.of();
+    }
     Object driver = Objects.requireNonNull(instance);
     forEachCalls(driver, Calls::settle);
     Map<String, ShownValue> state = new HashMap<>();
@@ -277,7 +290,7 @@ final class TypedDriver implements Driver, TypedSteps {
     return binding;
   }
 
-  private DriverClass members() {
+  DriverClass members() {
     return Objects.requireNonNull(members);
   }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.tlc.internal.spec.SpecOutline;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.tlc.internal.spec.SpecStep;
 import dev.lockstep.value.TlaValue;
+import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,8 @@ public interface ActionNames {
       boolean isPrincipal,
       boolean isDisabled,
       boolean isDisabledForAnyArguments,
-      boolean onlyStutters) {}
+      boolean onlyStutters)
+      implements Serializable {}
 
   /**
    * The calls that the next-state relation offers in a state.

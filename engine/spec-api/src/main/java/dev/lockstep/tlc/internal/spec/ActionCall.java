@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.internal.spec;
 
 import dev.lockstep.value.TlaValue;
+import java.io.Serializable;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -10,7 +11,7 @@ import java.util.stream.Collectors;
  * @param name the name of the operator
  * @param arguments the values of its parameters, in order
  */
-public record ActionCall(String name, List<TlaValue> arguments) {
+public record ActionCall(String name, List<TlaValue> arguments) implements Serializable {
 
   /** Copies the arguments. */
   public ActionCall {

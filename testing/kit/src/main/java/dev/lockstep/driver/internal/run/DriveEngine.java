@@ -1,5 +1,6 @@
 package dev.lockstep.driver.internal.run;
 
+import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
@@ -14,9 +15,11 @@ import dev.lockstep.driver.internal.code.CodeFailure;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.PipedImplementation;
 import dev.lockstep.driver.internal.contract.DriverException;
+import dev.lockstep.driver.internal.contract.Freedom;
 import dev.lockstep.driver.internal.contract.TrialOptions;
 import dev.lockstep.driver.internal.cover.GraphTrial;
 import dev.lockstep.driver.internal.judge.FurtherSteps;
+import dev.lockstep.driver.internal.judge.TlaCallSpec;
 import dev.lockstep.driver.internal.judge.TrialRules;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.driver.internal.summary.DriveWarnings;
@@ -101,6 +104,17 @@ final class DriveEngine {
               assess(summary, DriveWarnings.ofWalks(summary)),
               scenario,
               summary.finding());
+        });
+  }
+
+  CallSpec<?> callSpec(TlaCallSpec.Methods methods) throws DriverException, SpecException {
+    Freedom freedom = request.options.freedom();
+    return bind(
+        Set.of(),
+        (labelled, bound) -> {
+          ActionNameValidator.check("what may be refused", freedom.mayRefuse().keySet(), bound);
+          ActionNameValidator.check("what may be accepted", freedom.mayAccept().keySet(), bound);
+          return new TlaCallSpec(labelled, methods, rules(bound).declared(), freedom);
         });
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.driver.internal.run;
 
+import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.DriveProgress;
@@ -10,6 +11,7 @@ import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.contract.DriverException;
 import dev.lockstep.driver.internal.contract.Freedom;
 import dev.lockstep.driver.internal.contract.TrialOptions;
+import dev.lockstep.driver.internal.judge.TlaCallSpec;
 import dev.lockstep.driver.internal.summary.DriveWarnings;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.paths.internal.BoundedModel;
@@ -70,6 +72,13 @@ public final class DriveRequest {
       throws DriverException, SpecException {
     InspectableSpec.refuseErrors(DriveWarnings.ofSpec(model), strict);
     return new DriveEngine(this, model, code).replay(scenario, audience);
+  }
+
+  /** Binds the code as {@link #run} does, and returns the specification of its calls. */
+  public CallSpec<?> callSpec(BoundedModel model, CodeUnderTest code, TlaCallSpec.Methods methods)
+      throws DriverException, SpecException {
+    InspectableSpec.refuseErrors(DriveWarnings.ofSpec(model), strict);
+    return new DriveEngine(this, model, code).callSpec(methods);
   }
 
   /** A builder of requests. This class is not thread-safe. */

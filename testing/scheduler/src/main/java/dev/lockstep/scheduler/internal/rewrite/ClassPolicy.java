@@ -50,7 +50,8 @@ final class ClassPolicy {
           """
           dev/lockstep/api/ dev/lockstep/catalog/ dev/lockstep/common/ dev/lockstep/design/
           dev/lockstep/history/ dev/lockstep/recorder/ dev/lockstep/testbed/ dev/lockstep/tlc/
-          dev/lockstep/trace/
+          dev/lockstep/trace/ dev/lockstep/calls/ dev/lockstep/driver/ dev/lockstep/race/
+          dev/lockstep/value/
           """);
 
   private static final List<String> RECORDERS =

@@ -1,0 +1,172 @@
+package dev.lockstep.calls.internal;
+
+import dev.lockstep.calls.internal.CallHistory.Entry;
+import dev.lockstep.history.Operation;
+import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.input.History;
+import dev.lockstep.history.internal.input.HistoryException;
+import dev.lockstep.history.linearizability.internal.Budget;
+import dev.lockstep.history.linearizability.internal.Linearizability;
+import dev.lockstep.history.linearizability.internal.LinearizabilityEngine;
+import dev.lockstep.history.model.ObjectModel;
+import dev.lockstep.tlc.internal.spec.ActionCall;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * Decides whether some order of the calls in a history fits a {@link CallSpec}, by the search for a
+ * linearization. The calls that stay blocked and the final variables form one last operation,
+ * because they must all fit the same state. This class is not thread-safe, but its model is.
+ */
+public final class CallJudge<S> {
+  /** The name of the last operation, which no action can have. */
+  public static final String END = "(end)";
+
+  private final CallSpec<S> spec;
+  private final List<S> starts;
+
+  /** The meaning of each operation: its targets from a state. */
+  private final Map<Key, Function<S, List<S>>> meanings = new HashMap<>();
+
+  /** The identity of each meaning, since different values of the code may have the same text. */
+  private final Map<Object, Key> keys = new HashMap<>();
+
+  private record Key(String function, Value argument, Value result) {}
+
+  /** Creates a judge of objects that begin in one of the given states. */
+  public CallJudge(CallSpec<S> spec, List<S> starts) {
+    this.spec = spec;
+    this.starts = starts;
+  }
+
+  /** Checks a history within the default budget. */
+  public Linearizability check(CallHistory calls) throws HistoryException, InterruptedException {
+    return new LinearizabilityEngine(model(), Budget.DEFAULT, 1).check(history(calls));
+  }
+
+  /** Returns the model for the results of {@link #history}. */
+  public ObjectModel<S> model() {
+    return new ObjectModel<>() {
+      @Override
+      public List<S> initial() {
+        return starts;
+      }
+
+      @Override
+      public List<S> step(S state, Operation operation) {
+        var key = new Key(operation.function(), operation.argument(), operation.result());
+        synchronized (spec) {
+          Function<S, List<S>> meaning = Objects.requireNonNull(meanings.get(key));
+          Set<S> targets = new LinkedHashSet<>();
+          spec.withInternalSteps(List.of(state))
+              .forEach(from -> targets.addAll(meaning.apply(from)));
+          return List.copyOf(targets);
+        }
+      }
+    };
+  }
+
+  /** Translates calls into operations. Each event has the line of its rank in time, from 1. */
+  public History history(CallHistory calls) {
+    List<Entry> entries = new ArrayList<>();
+    List<ActionCall> blocked = new ArrayList<>();
+    LongStream.Builder events = LongStream.builder();
+    for (Entry entry : calls.entries()) {
+      if (entry.outcome() instanceof Outcome.Blocked) {
+        blocked.add(entry.call());
+      } else {
+        entries.add(entry);
+        events.add(entry.invoked());
+        if (entry.hasEnded()) {
+          events.add(entry.returned());
+        }
+      }
+    }
+    long[] times = events.build().toArray();
+    Arrays.sort(times);
+    List<Operation> operations = new ArrayList<>();
+    for (Entry entry : entries) {
+      add(
+          operations,
+          new Value.Int(entry.thread()),
+          key(entry.call(), entry.outcome()),
+          Arrays.binarySearch(times, entry.invoked()),
+          entry.hasEnded() ? Arrays.binarySearch(times, entry.returned()) : Operation.NEVER);
+    }
+    if (!blocked.isEmpty() || !calls.variables().isEmpty()) {
+      add(operations, word(END), end(blocked, calls.variables()), times.length, times.length + 1);
+    }
+    return History.of("the calls", operations);
+  }
+
+  private static void add(List<Operation> to, Value process, Key key, int invoked, int returned) {
+    boolean isPending = returned == Operation.NEVER;
+    to.add(
+        new Operation(
+            to.size(),
+            process,
+            key.function(),
+            Value.Nil.NIL,
+            key.argument(),
+            key.result(),
+            isPending ? dev.lockstep.history.Outcome.PENDING : dev.lockstep.history.Outcome.OK,
+            invoked,
+            returned,
+            invoked + 1,
+            isPending ? 0 : returned + 1));
+  }
+
+  private Key key(ActionCall call, Outcome outcome) {
+    return keys.computeIfAbsent(
+        List.of(call, outcome),
+        _ ->
+            define(
+                call.name(),
+                text(call.arguments()),
+                outcome instanceof Outcome.Unknown ? "" : outcome.toString(),
+                state -> spec.after(state, call, outcome)));
+  }
+
+  private Key end(List<ActionCall> blocked, Map<String, TlaValue> variables) {
+    return keys.computeIfAbsent(
+        List.of(blocked, variables),
+        _ ->
+            define(
+                END,
+                blocked.isEmpty() ? "" : "blocked: " + text(blocked),
+                text(List.copyOf(new TreeMap<>(variables).entrySet())),
+                state ->
+                    blocked.stream()
+                                .noneMatch(
+                                    call -> spec.after(state, call, Outcome.BLOCKED).isEmpty())
+                            && spec.shows(state, variables)
+                        ? List.of(state)
+                        : List.of()));
+  }
+
+  private Key define(String function, String argument, String result, Function<S, List<S>> step) {
+    var key = new Key(function, word(argument), word(result));
+    return meanings.putIfAbsent(key, step) == null
+        ? key
+        : define(function, argument, result + " ", step);
+  }
+
+  private static String text(List<?> parts) {
+    return parts.stream().map(Object::toString).collect(Collectors.joining(", "));
+  }
+
+  private static Value word(String text) {
+    return text.isEmpty() ? Value.Nil.NIL : new Value.Word(text);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.lockstep.calls.internal;
+
+import dev.lockstep.value.TlaValue;
+import java.io.Serializable;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The way in which a call of a driver has ended. Instances are immutable and thread-safe. */
+@SuppressWarnings("ClassInitializationDeadlock") // No record has a static field.
+public sealed interface Outcome extends Serializable {
+  Outcome DONE = new Returned(List.of(), false);
+  Outcome REFUSED = new Refused();
+  Outcome BLOCKED = new Blocked();
+  Outcome UNKNOWN = new Unknown();
+
+  /** Returns the outcome of a call that has returned one value. */
+  static Outcome of(TlaValue value) {
+    return new Returned(List.of(value), false);
+  }
+
+  /** Returns the outcome of a call that has thrown an exception. */
+  static Outcome threw(Throwable thrown) {
+    return new Threw(thrown.getClass().getName());
+  }
+
+  /**
+   * A call that has returned without clearly refusing its step.
+   *
+   * @param mayBeRefusal whether it returned null, which stands for a value as well
+   */
+  record Returned(List<TlaValue> values, boolean mayBeRefusal) implements Outcome {
+    @Override
+    public String toString() {
+      return values.isEmpty()
+          ? "done"
+          : values.stream().map(TlaValue::toString).collect(Collectors.joining(", "));
+    }
+  }
+
+  /** A call that has refused its step, which needs a moment at which the step is disabled. */
+  record Refused() implements Outcome {
+    @Override
+    public String toString() {
+      return "refused";
+    }
+  }
+
+  /** A call that has thrown an exception of the class with this name. */
+  record Threw(String type) implements Outcome {
+    @Override
+    public String toString() {
+      return "threw " + type.substring(type.lastIndexOf('.') + 1);
+    }
+  }
+
+  /** A call that still waits when everything else is at rest. Its step must then be disabled. */
+  record Blocked() implements Outcome {
+    @Override
+    public String toString() {
+      return "blocked";
+    }
+  }
+
+  /** A call that may take effect at any time after its invocation, or never. */
+  record Unknown() implements Outcome {
+    @Override
+    public String toString() {
+      return "unknown";
+    }
+  }
+}
