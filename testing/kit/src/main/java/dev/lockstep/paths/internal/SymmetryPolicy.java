@@ -53,7 +53,7 @@ final class SymmetryPolicy {
 
   private static boolean isSmall(Spec spec) throws SpecException {
     Budget budget = Budget.UNLIMITED.atMost(MAX_STATES + 1L);
-    return Explorer.explore(spec, budget, progress -> {}).exhausted().isEmpty();
+    return StateGraphBuilder.explore(spec, budget, progress -> {}).exhausted().isEmpty();
   }
 
   private static SpecSource withoutSymmetry(SpecSource source) throws SpecException {

@@ -136,7 +136,7 @@ public record SpecSummary(
       for (int next = 0; next < MAX_STATES && search.hasNext(); next++) {
         Set<ActionCall> taken = new HashSet<>();
         search.expandNext(
-            (state, step, _) -> {
+            (_, state, step, _) -> {
               String name = step.action().name();
               if (step.calls().size() == 1) {
                 withoutName.add(name);

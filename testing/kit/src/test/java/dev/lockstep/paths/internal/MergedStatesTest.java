@@ -47,7 +47,7 @@ class MergedStatesTest {
         BoundedModel.of(
             SpecSource.ofFiles(
                 folder.resolve("Dials.tla"), folder.resolve("Dials.cfg"), List.of()))) {
-      StateGraph graph = Explorer.explore(model.spec(), Budget.UNLIMITED, progress -> {});
+      StateGraph graph = StateGraphBuilder.explore(model.spec(), Budget.UNLIMITED, progress -> {});
       assertThat(graph.states()).as("multisets of three of 23 values").isEqualTo(2_300);
       assertThat(model.warnings()).singleElement().asString().contains("the SYMMETRY is used");
 

@@ -24,7 +24,7 @@ import dev.lockstep.driver.internal.summary.DriveWarnings;
 import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.paths.internal.Cover;
 import dev.lockstep.paths.internal.Covering;
-import dev.lockstep.paths.internal.Explorer;
+import dev.lockstep.paths.internal.StateGraphBuilder;
 import dev.lockstep.paths.internal.PathFile;
 import dev.lockstep.paths.internal.StateGraph;
 import dev.lockstep.tlc.Verdict;
@@ -128,7 +128,7 @@ public final class PathsCommand implements Callable<Integer> {
       Covering covering;
       try (ProgressLine line = output.progress()) {
         graph =
-            Explorer.explore(
+            StateGraphBuilder.explore(
                 model.spec(),
                 input.budget().until(interruption::isStopRequested),
                 progress ->

@@ -48,15 +48,15 @@ record StateGraph(List<List<String>> states, int initial, List<Edge> edges) {
   /** Explores a model, which must be finite. */
   static StateGraph of(Spec spec) throws SpecException {
     List<SpecState> found = new ArrayList<>();
-    var search = new StateSearch(spec, state -> state, Integer.MAX_VALUE, found::add);
+    var search = new StateSearch(spec, StateSearch::keyOfAllVariables, Integer.MAX_VALUE, found::add);
     int initial = found.size();
     Map<List<Integer>, Set<String>> steps = new LinkedHashMap<>();
     while (search.hasNext()) {
       search.expandNext(
-          (state, step, to) -> {
+          (from, state, step, to) -> {
             if (to != StateSearch.OUTSIDE && !step.target().equals(state)) {
               steps
-                  .computeIfAbsent(List.of(search.numberOf(state), to), _ -> new LinkedHashSet<>())
+                  .computeIfAbsent(List.of(from, to), _ -> new LinkedHashSet<>())
                   .add(ShortName.of(step.action()));
             }
           });

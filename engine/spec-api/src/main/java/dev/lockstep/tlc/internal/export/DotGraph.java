@@ -50,11 +50,11 @@ public final class DotGraph {
     this.spec = spec;
     search = new StateSearch(spec, DotGraph::fingerprint, maxStates, states::add);
     initial = states.size();
-    for (int next = 0; search.hasNext(); next++) {
-      int from = next;
+    while (search.hasNext()) {
+      int next = search.expanded();
       try {
         search.expandNext(
-            (_, step, to) -> {
+            (from, _, step, to) -> {
               if (to == StateSearch.OMITTED) {
                 truncated.add(from);
               } else if (to != StateSearch.OUTSIDE) {
@@ -63,7 +63,7 @@ public final class DotGraph {
             });
       } catch (SpecException e) {
         // TLC stops at a violation, so the states beyond it may cause evaluation errors.
-        truncated.add(from);
+        truncated.add(next);
       }
     }
   }

@@ -161,12 +161,12 @@ public final class OfferedSteps {
       return;
     }
     if (search == null) {
-      search = new StateSearch(bounded, each -> each, MAX_SEARCHED_STATES, _ -> {});
+      search = new StateSearch(bounded, StateSearch::keyOfAllVariables, MAX_SEARCHED_STATES, _ -> {});
     }
     while (search.hasNext() && !allowedInputs.contains(inputs)) {
       try {
         search.expandNext(
-            (_, step, target) -> {
+            (_, _, step, target) -> {
               if (target != StateSearch.OUTSIDE) {
                 recordAllowed(step.action());
               }

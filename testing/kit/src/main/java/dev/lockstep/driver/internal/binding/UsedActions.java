@@ -37,7 +37,7 @@ final class UsedActions {
         return new TreeSet<>(labels);
       }
       search.expandNext(
-          (state, step, _) -> {
+          (_, state, step, _) -> {
             if (labels.contains(step.action().name()) && !step.target().equals(state)) {
               used.add(step.action().name());
             }

@@ -20,7 +20,7 @@ import dev.lockstep.driver.internal.summary.DriveSummary.OtherWaysTaken;
 import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.paths.internal.Cover;
 import dev.lockstep.paths.internal.Covering;
-import dev.lockstep.paths.internal.Explorer;
+import dev.lockstep.paths.internal.StateGraphBuilder;
 import dev.lockstep.paths.internal.Path;
 import dev.lockstep.paths.internal.StateGraph;
 import dev.lockstep.tlc.Spec;
@@ -93,15 +93,15 @@ public final class GraphTrial {
     Activity.enter("the states were explored");
     Spec spec = model.spec();
     TrialOptions asked = rules.options();
-    Consumer<Explorer.Progress> exploring =
+    Consumer<StateGraphBuilder.Progress> exploring =
         progress ->
             listener.accept(new DriveProgress("exploring the spec", 0, progress.edges(), 0));
-    this.fullGraph = Explorer.explore(spec, asked.exploration(), exploring);
+    this.fullGraph = StateGraphBuilder.explore(spec, asked.exploration(), exploring);
     Set<String> unsupported = rules.unsupported().keySet();
     if (unsupported.isEmpty()) {
       this.graph = fullGraph;
     } else if (spec.reduction().view() || !spec.reduction().permutations().isEmpty()) {
-      this.graph = Explorer.exploreWithout(spec, unsupported, asked.exploration(), exploring);
+      this.graph = StateGraphBuilder.exploreWithout(spec, unsupported, asked.exploration(), exploring);
     } else {
       this.graph = fullGraph.without(unsupported);
     }

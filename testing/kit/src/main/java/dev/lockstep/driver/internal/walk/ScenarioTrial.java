@@ -13,7 +13,7 @@ import dev.lockstep.driver.internal.judge.TrialWalk;
 import dev.lockstep.driver.internal.summary.DriveSummary;
 import dev.lockstep.kit.internal.LoggedCalls;
 import dev.lockstep.paths.internal.BoundedModel;
-import dev.lockstep.paths.internal.Explorer;
+import dev.lockstep.paths.internal.StateGraphBuilder;
 import dev.lockstep.paths.internal.StateGraph;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.ActionCall;
@@ -45,7 +45,7 @@ public final class ScenarioTrial {
       throws DriverException, SpecException {
 
     StateGraph graph =
-        Explorer.explore(model.spec(), rules.options().exploration(), progress -> {});
+        StateGraphBuilder.explore(model.spec(), rules.options().exploration(), progress -> {});
     TrialContext context = TrialContext.ofGraph(model, code, rules, graph, graph.calls());
     TrialWalk walk = new TrialWalk(context, code, start(scenario, context));
     DriveSummary summary = new DriveSummary();
