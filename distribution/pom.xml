@@ -188,8 +188,15 @@
                       <version>${jackson.oldest.version}</version>
                     </artifactItem>
                     <artifactItem>
+                      <groupId>com.fasterxml.jackson.dataformat</groupId>
+                      <artifactId>jackson-dataformat-csv</artifactId>
+                      <version>${jackson.oldest.version}</version>
+                    </artifactItem>
+                    <artifactItem>
                       <groupId>org.ow2.asm</groupId>
                       <artifactId>asm</artifactId>
+                      <version>${asm.old.version}</version>
+                    </artifactItem>
                       <version>${asm.old.version}</version>
                     </artifactItem>
                     <artifactItem>

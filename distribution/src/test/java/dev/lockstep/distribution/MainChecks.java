@@ -100,6 +100,13 @@ class MainChecks {
   }
 
   @Test
+  void a_table_is_read() throws IOException {
+    Path mapping = file("{\"lockstep-mapping\":1,\"layout\":{\"name\":\"op\"}}");
+
+    dial.validate(file("op,note\nTurn,\"two\nlines\"\nTurn,"), mapping).assertHolds();
+  }
+
+  @Test
   void a_violated_history_has_a_report() throws IOException {
     Result result = HistoryCheck.of(Model.REGISTER).check(read("5"));
 

@@ -43,8 +43,11 @@ class OldLibrariesTest {
           "spec-engine",
           "trace-validation");
 
-  /** Matches the jars of Jackson and ASM, and that of the command, whose manifest names them. */
-  private static final String NEW_LIBRARIES = "(jackson|asm|lockstep-cli)-.*";
+  /**
+   * Matches the jars of Jackson and ASM, and that of the command, whose manifest names them. A
+   * build that chooses only the version of Jackson's core still gets our version of its CSV format.
+   */
+  private static final String NEW_LIBRARIES = "(jackson(?!-dataformat)|asm|lockstep-cli)-.*";
 
   // The tags of the constant pool, from section 4.4 of the JVM specification.
   private static final int CLASS = 7;
@@ -89,7 +92,8 @@ class OldLibrariesTest {
     Path output = folder.resolve("output.txt");
     String classPath =
         Stream.concat(
-                oldJars().stream(),
+                oldJars().stream()
+                    .filter(jar -> jar.getFileName().toString().matches(NEW_LIBRARIES)),
                 classPath().filter(jar -> !jar.getFileName().toString().matches(NEW_LIBRARIES)))
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
@@ -106,7 +110,7 @@ class OldLibrariesTest {
       jvm.destroyForcibly();
     }
 
-    assertThat(output).content().contains("Jackson 2.19: 7 passed, 0 failed");
+    assertThat(output).content().contains("Jackson 2.19: 8 passed, 0 failed");
   }
 
   /** Returns the classes and members of Jackson that a class file names and a loader lacks. */

@@ -2,7 +2,6 @@ package dev.lockstep.formats.internal;
 
 import dev.lockstep.trace.internal.Origin;
 import dev.lockstep.trace.internal.TraceException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -10,15 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the rows of a CSV table (RFC 4180) with any of the usual separators. Spaces around a cell
  * are removed unless they are inside quotes. If a header appears again, as in concatenated files,
  * it defines the columns from there on.
- *
- * <p>A library would replace only the splitting of a row. With FastCSV 4.4, this class is as long,
- * because a {@code Reader} must hand it single lines and check those inside a quoted cell. Errors
- * then lose their column, and a carriage return inside a line ends the row.
  */
 final class CsvRecords implements LazySource<LogRecord> {
 
@@ -37,6 +33,7 @@ final class CsvRecords implements LazySource<LogRecord> {
   private final Set<String> names = new HashSet<>();
 
   private char separator;
+  private @Nullable CsvSplitter splitter;
   private List<String> columns;
   private boolean isBelowHeader;
 
@@ -97,8 +94,11 @@ final class CsvRecords implements LazySource<LogRecord> {
     if (separator == '\0') {
       separator = mostFrequentSeparator(line);
     }
-    Row row = new Row(line);
-    List<Json.Untyped> cells = row.cells();
+    if (splitter == null) {
+      splitter = new CsvSplitter(separator, reading, this::continueRow);
+    }
+    List<Json.Untyped> cells = splitter.cells(line);
+    LogLine last = splitter.lastLine();
     List<String> texts = cells.stream().map(Json.Untyped::text).toList();
     boolean isRule = isBelowHeader && RULE.matcher(line.text()).matches();
     isBelowHeader = false;
@@ -144,11 +144,11 @@ final class CsvRecords implements LazySource<LogRecord> {
         && !name.text().isEmpty()) {
       names.add(name.text());
     }
-    if (!row.line.ended()) {
+    if (!last.ended()) {
       reading.noteMissingLineEnd(
           line.number(),
           fields.values(),
-          row.line.text().endsWith("\"") ? List.of() : List.of(columns.getLast()));
+          last.text().endsWith("\"") ? List.of() : List.of(columns.getLast()));
     }
     return Optional.of(line.record(fields, ""));
   }
@@ -193,110 +193,50 @@ final class CsvRecords implements LazySource<LogRecord> {
         .orElseThrow();
   }
 
-  /** Parses one row. While a quote is open, the row continues on the next line. */
-  private final class Row {
+  /** Returns the next line of the row that begins with {@code first}, in which a quote is open. */
+  private LogLine continueRow(LogLine first, LogPosition quote, int lengthSoFar)
+      throws TraceException {
+    reading.checkLength(first, lengthSoFar);
+    LogLine line =
+        lines
+            .next()
+            .orElseThrow(
+                () ->
+                    TraceException.inconclusive(
+                        new Origin(reading.file().name(), quote.line()),
+                        "this quote is never closed; the log was cut off, or a quote in a cell is"
+                            + " not written twice"));
+    checkNoRow(first, line);
+    return line;
+  }
 
-    private final LogLine first;
-    private LogLine line;
-    private int at;
-    private int length;
-
-    Row(LogLine first) {
-      this.first = first;
-      this.line = first;
-    }
-
-    List<Json.Untyped> cells() throws TraceException {
-      List<Json.Untyped> cells = new ArrayList<>();
-      do {
-        skipSpaces();
-        LogPosition position = line.position(at);
-        cells.add(
-            new Json.Untyped(line.text().startsWith("\"", at) ? quoted() : plain(), position));
-      } while (at++ < line.text().length());
-      return cells;
-    }
-
-    private String plain() {
-      int start = at;
-      int end = line.text().indexOf(separator, start);
-      at = end < 0 ? line.text().length() : end;
-      return line.text().substring(start, at).strip();
-    }
-
-    private String quoted() throws TraceException {
-      StringBuilder content = new StringBuilder();
-      LogPosition start = line.position(at++);
-      while (true) {
-        int quote = line.text().indexOf('"', at);
-        if (quote < 0) {
-          content.append(line.text(), at, line.text().length()).append('\n');
-          length += line.text().length() + 1;
-          reading.checkLength(first, length);
-          line =
-              lines
-                  .next()
-                  .orElseThrow(
-                      () ->
-                          TraceException.inconclusive(
-                              new Origin(reading.file().name(), start.line()),
-                              "this quote is never closed; the log was cut off, or a quote in a"
-                                  + " cell is not written twice"));
-          at = 0;
-          checkNoRow();
-          continue;
-        }
-        content.append(line.text(), at, quote);
-        at = quote + 1;
-        if (!line.text().startsWith("\"", at)) {
-          break;
-        }
-        content.append('"');
-        at++;
-      }
-      skipSpaces();
-      if (at < line.text().length() && line.text().charAt(at) != separator) {
-        throw reading.fail(
-            start,
-            "this cell continues after its closing quote; inside quotes, write a quote twice");
-      }
-      return content.toString();
-    }
-
-    /**
-     * Reports the current line if it looks like a row although it is inside a quoted cell. If a
-     * program fails to escape two quotes, all rows between them are read as one cell.
-     */
-    private void checkNoRow() {
-      List<String> cells = plainCells(line, separator);
-      int name = columns.indexOf(nameColumn);
-      boolean mayBeRow = name < 0 ? cells.size() == columns.size() : cells.size() >= columns.size();
-      // If the quote is an ordinary character, the first line must be a complete row too.
-      if (mayBeRow && cells.size() > 1 && plainCells(first, separator).size() >= columns.size()) {
+  /**
+   * Reports {@code line} if it looks like a row although it is inside a quoted cell. If a program
+   * fails to escape two quotes, all rows between them are read as one cell.
+   */
+  private void checkNoRow(LogLine first, LogLine line) {
+    List<String> cells = plainCells(line, separator);
+    int name = columns.indexOf(nameColumn);
+    boolean mayBeRow = name < 0 ? cells.size() == columns.size() : cells.size() >= columns.size();
+    // If the quote is an ordinary character, the first line must be a complete row too.
+    if (mayBeRow && cells.size() > 1 && plainCells(first, separator).size() >= columns.size()) {
+      reading
+          .guesses()
+          .reportMergedIfEvent(
+              first.number(),
+              "line "
+                  + line.number()
+                  + " looks like a row, but is part of a cell whose quote opens here; put a cell"
+                  + " that contains a quote in quotes, and write that quote twice",
+              name < 0 || names.contains(cells.get(name))
+                  ? Optional.empty()
+                  : Optional.of(cells.get(name)));
+      if (cells.size() == columns.size()) {
         reading
-            .guesses()
-            .reportMergedIfEvent(
-                first.number(),
-                "line "
-                    + line.number()
-                    + " looks like a row, but is part of a cell whose quote opens here; put a cell"
-                    + " that contains a quote in quotes, and write that quote twice",
-                name < 0 || names.contains(cells.get(name))
-                    ? Optional.empty()
-                    : Optional.of(cells.get(name)));
-        if (cells.size() == columns.size()) {
-          reading
-              .notes()
-              .add(
-                  "looks like a row, but is part of a cell, whose quote opens on an earlier line",
-                  line.number());
-        }
-      }
-    }
-
-    private void skipSpaces() {
-      while (separator != ' ' && line.text().startsWith(" ", at)) {
-        at++;
+            .notes()
+            .add(
+                "looks like a row, but is part of a cell, whose quote opens on an earlier line",
+                line.number());
       }
     }
   }

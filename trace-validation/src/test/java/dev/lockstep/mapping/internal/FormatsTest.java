@@ -314,6 +314,27 @@ class FormatsTest {
   }
 
   @Test
+  void a_control_character_neither_ends_a_row_nor_vanishes_from_a_cell() throws Exception {
+    assertThat(read(PARTS, "op,who,job", "Take,ann\r,1")).containsExactly("2 " + TAKE);
+    assertThat(read(PARTS, "op,who,job", "Take,\0ann,1"))
+        .hasSize(1)
+        .isNotEqualTo(read(PARTS, "op,who,job", "Take,ann,1"));
+  }
+
+  @Test
+  void an_error_in_a_table_names_its_cell_after_rows_of_several_lines() {
+    String note = "'" + "x".repeat(10_000) + "\ny'";
+
+    assertRefused(
+        "log:5:6",
+        "after its closing quote",
+        PARTS,
+        "op,note,who,job",
+        "Take," + note + ",ann,1",
+        "Finish," + note + ",  'ann'x,1");
+  }
+
+  @Test
   void tables_are_read_as_spreadsheets_save_them() throws Exception {
     assertThat(
             read(

@@ -44,7 +44,8 @@ public final class StateGraphBuilder {
    */
   public record Progress(long states, long edges, Duration elapsed) {}
 
-  private StateGraphBuilder(Spec spec, Set<String> leftOut, Budget budget, Consumer<Progress> listener) {
+  private StateGraphBuilder(
+      Spec spec, Set<String> leftOut, Budget budget, Consumer<Progress> listener) {
     this.spec = spec;
     this.leftOut = leftOut;
     this.budget = budget;

@@ -48,7 +48,8 @@ record StateGraph(List<List<String>> states, int initial, List<Edge> edges) {
   /** Explores a model, which must be finite. */
   static StateGraph of(Spec spec) throws SpecException {
     List<SpecState> found = new ArrayList<>();
-    var search = new StateSearch(spec, StateSearch::keyOfAllVariables, Integer.MAX_VALUE, found::add);
+    var search =
+        new StateSearch(spec, StateSearch::keyOfAllVariables, Integer.MAX_VALUE, found::add);
     int initial = found.size();
     Map<List<Integer>, Set<String>> steps = new LinkedHashMap<>();
     while (search.hasNext()) {

@@ -161,7 +161,8 @@ public final class OfferedSteps {
       return;
     }
     if (search == null) {
-      search = new StateSearch(bounded, StateSearch::keyOfAllVariables, MAX_SEARCHED_STATES, _ -> {});
+      search =
+          new StateSearch(bounded, StateSearch::keyOfAllVariables, MAX_SEARCHED_STATES, _ -> {});
     }
     while (search.hasNext() && !allowedInputs.contains(inputs)) {
       try {

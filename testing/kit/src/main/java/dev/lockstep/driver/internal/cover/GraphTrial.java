@@ -20,9 +20,9 @@ import dev.lockstep.driver.internal.summary.DriveSummary.OtherWaysTaken;
 import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.paths.internal.Cover;
 import dev.lockstep.paths.internal.Covering;
-import dev.lockstep.paths.internal.StateGraphBuilder;
 import dev.lockstep.paths.internal.Path;
 import dev.lockstep.paths.internal.StateGraph;
+import dev.lockstep.paths.internal.StateGraphBuilder;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.Activity;
@@ -101,7 +101,8 @@ public final class GraphTrial {
     if (unsupported.isEmpty()) {
       this.graph = fullGraph;
     } else if (spec.reduction().view() || !spec.reduction().permutations().isEmpty()) {
-      this.graph = StateGraphBuilder.exploreWithout(spec, unsupported, asked.exploration(), exploring);
+      this.graph =
+          StateGraphBuilder.exploreWithout(spec, unsupported, asked.exploration(), exploring);
     } else {
       this.graph = fullGraph.without(unsupported);
     }
