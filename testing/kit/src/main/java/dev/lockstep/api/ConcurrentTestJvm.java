@@ -1,11 +1,14 @@
 package dev.lockstep.api;
 
+import dev.lockstep.race.internal.Race;
 import dev.lockstep.scheduler.internal.launch.LibrariesUnderTest;
 import dev.lockstep.scheduler.internal.launch.ScheduledJvm;
 import dev.lockstep.scheduler.internal.run.RunOptions;
 import dev.lockstep.scheduler.internal.run.RunResult;
+import dev.lockstep.scheduler.internal.run.Task;
 import java.io.File;
 import java.io.IOException;
+import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -27,7 +30,7 @@ import org.junit.platform.launcher.Launcher;
  * <p>The JVM has its own folder for temporary files. The seed decides the names of such files, so
  * one that a failed schedule or another JVM has left would give a replay another name.
  */
-final class ConcurrentTestJvm implements AutoCloseable {
+final class ConcurrentTestJvm implements Race.Jvm, AutoCloseable {
   /** JUnit's caches keep each copy of a class that they have seen, so a JVM is replaced in time. */
   private static final int MAX_COPIES = 200;
 
@@ -35,6 +38,7 @@ final class ConcurrentTestJvm implements AutoCloseable {
   private static final List<String> QUICK_COMPILER = List.of("-XX:TieredStopAtLevel=1");
 
   private final Class<?> anchor;
+  private final boolean runsJUnit;
   private final Path temporary = newTemporaryFolder();
   private @Nullable ScheduledJvm jvm;
   private @Nullable CompletableFuture<ScheduledJvm> starting;
@@ -43,13 +47,18 @@ final class ConcurrentTestJvm implements AutoCloseable {
 
   /** Prepares a JVM with the class path of the given class. */
   ConcurrentTestJvm(Class<?> anchor) {
+    this(anchor, /* runsJUnit= */ true);
+  }
+
+  ConcurrentTestJvm(Class<?> anchor, boolean runsJUnit) {
     this.anchor = anchor;
+    this.runsJUnit = runsJUnit;
     libraries = LibrariesUnderTest.option(anchor);
   }
 
   /** Prepares for the tests of a class, which need another JVM if they preempt other libraries. */
-  void prepareFor(Class<?> testClass) {
-    String needed = LibrariesUnderTest.option(testClass);
+  void prepareFor(Class<?>... testClasses) {
+    String needed = LibrariesUnderTest.option(testClasses);
     if (!needed.equals(libraries)) {
       stop();
       libraries = needed;
@@ -71,11 +80,18 @@ final class ConcurrentTestJvm implements AutoCloseable {
     }
   }
 
-  List<String> librariesWithoutPoints() {
+  @Override
+  public List<String> librariesWithoutPoints() {
     return jvm == null ? List.of() : jvm.librariesWithoutPoints();
   }
 
   List<RunResult> run(ScheduledTestMethod test, List<RunOptions> schedules) {
+    return run(ScheduledTestMethod.Runner.class, test, schedules);
+  }
+
+  @Override
+  public List<RunResult> run(
+      Class<? extends Task> task, Serializable input, List<RunOptions> schedules) {
     awaitEarlyStart();
     boolean isFresh = schedules.getFirst().reuse() == RunOptions.Reuse.NOTHING;
     if (jvm == null || !jvm.isAlive() || (isFresh && ++copies > MAX_COPIES)) {
@@ -84,7 +100,7 @@ final class ConcurrentTestJvm implements AutoCloseable {
       jvm = start(QUICK_COMPILER);
     }
     empty(temporary.toFile());
-    return jvm.runAll(ScheduledTestMethod.Runner.class, test, schedules);
+    return jvm.runAll(task, input, schedules);
   }
 
   /** Runs a schedule in a second JVM, which first waits for a debugger at the given port. */
@@ -96,10 +112,12 @@ final class ConcurrentTestJvm implements AutoCloseable {
   }
 
   private ScheduledJvm start(List<String> options) {
-    // Surefire adds these libraries to the JVM, but not to the property java.class.path.
-    List<Class<?>> anchors =
-        new ArrayList<>(List.of(anchor, Launcher.class, TestEngine.class, AnnotationSupport.class));
-    ScheduledTestMethod.engines().forEach(engine -> anchors.add(engine.type()));
+    List<Class<?>> anchors = new ArrayList<>(List.of(anchor));
+    if (runsJUnit) {
+      // Surefire adds these libraries to the JVM, but not to the property java.class.path.
+      anchors.addAll(List.of(Launcher.class, TestEngine.class, AnnotationSupport.class));
+      ScheduledTestMethod.engines().forEach(engine -> anchors.add(engine.type()));
+    }
     List<String> all = new ArrayList<>(options);
     all.add("-Djava.io.tmpdir=" + temporary);
     all.add(libraries);

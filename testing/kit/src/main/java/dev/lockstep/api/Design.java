@@ -433,6 +433,29 @@ public final class Design {
     return driver(drivers).walk();
   }
 
+  /** Calls the code from several threads; see {@link Drive#race}. */
+  public Result race(Drive.Factory drivers) {
+    return driver(drivers).race();
+  }
+
+  /**
+   * Works like {@link #race(Drive.Factory)}, for a driver that needs the constants or the initial
+   * state.
+   */
+  public Result race(Drive.SetupFactory drivers) {
+    return driver(drivers).race();
+  }
+
+  /** Works like {@link #driver(Supplier)}, and makes a lambda serialisable for a race. */
+  public Drive driver(Drive.Factory drivers) {
+    return driver((Supplier<?>) drivers);
+  }
+
+  /** Works like {@link #driver(Function)}, and makes a lambda serialisable for a race. */
+  public Drive driver(Drive.SetupFactory drivers) {
+    return driver((Function<Setup, ?>) drivers);
+  }
+
   /** Returns a test of the code, for setting options or replaying a failure. */
   public Drive driver(Supplier<?> drivers) {
     return new Drive(definition, drivers);

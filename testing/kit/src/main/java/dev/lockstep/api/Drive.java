@@ -8,6 +8,7 @@ import dev.lockstep.design.internal.CheckReturnValue;
 import dev.lockstep.design.internal.Definition;
 import dev.lockstep.design.internal.Failures;
 import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.CodeThread;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.NotApplicableException;
@@ -24,13 +25,21 @@ import dev.lockstep.driver.internal.run.DriveResult;
 import dev.lockstep.junit.Calls;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.paths.internal.BoundedModel;
+import dev.lockstep.race.internal.Race;
+import dev.lockstep.race.internal.RaceRequest;
 import dev.lockstep.report.internal.RunsPage;
+import dev.lockstep.scheduler.internal.run.Serialization;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import java.io.Serializable;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -40,6 +49,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A test that makes your code take the steps of a spec, and compares the two after each step.
@@ -81,6 +91,18 @@ public final class Drive {
   private final Function<Setup, ?> factory;
   private final Consumer<Settings> options;
 
+  /**
+   * Creates a new driver for each call. A {@linkplain #race race} runs in a second JVM, to which it
+   * copies the factory. A lambda may therefore capture only serialisable values, and not {@code
+   * this}.
+   */
+  @FunctionalInterface
+  public interface Factory extends Supplier<Object>, Serializable {}
+
+  /** Works like {@link Factory}, for a driver that needs the constants or the initial state. */
+  @FunctionalInterface
+  public interface SetupFactory extends Function<Setup, Object>, Serializable {}
+
   /** The options of one run. */
   private static final class Settings {
     final DriveRequest.Builder request = DriveRequest.builder();
@@ -88,6 +110,10 @@ public final class Drive {
     final Map<String, String> mayRefuse = new TreeMap<>();
     final Map<String, String> mayAccept = new TreeMap<>();
     final Set<String> unobserved = new TreeSet<>();
+    final List<Set<String>> exclusive = new ArrayList<>();
+    @Nullable Supplier<?> supplier;
+    long seed;
+    OptionalLong schedules = OptionalLong.empty();
     Declarations declared = Declarations.NONE;
     OptionalLong steps = OptionalLong.empty();
     OptionalInt maxLength = OptionalInt.empty();
@@ -105,7 +131,13 @@ public final class Drive {
 
   /** Creates a test of code that is not told its initial state, and so may begin in any. */
   Drive(Definition design, Supplier<?> factory) {
-    this(design, setup -> factory.get(), settings -> settings.request.toldStart(false));
+    this(
+        design,
+        setup -> factory.get(),
+        settings -> {
+          settings.request.toldStart(false);
+          settings.supplier = factory;
+        });
   }
 
   private Drive(Definition design, Function<Setup, ?> factory, Consumer<Settings> options) {
@@ -124,9 +156,28 @@ public final class Drive {
     }
   }
 
-  /** Sets the seed that selects the paths or walks. The default is 0. */
+  /** Sets the seed that selects the paths, walks or scenarios. The default is 0. */
   public Drive seed(long seed) {
-    return with(settings -> settings.request.seed(seed));
+    return with(settings -> settings.seed = seed);
+  }
+
+  /**
+   * Sets the number of schedules in all scenarios of a {@linkplain #race race} together. The
+   * default is 20,000, or 2,000 for a given scenario.
+   */
+  public Drive schedules(long schedules) {
+    Design.require(schedules > 0, "the number of schedules must be positive, but is " + schedules);
+    return with(settings -> settings.schedules = OptionalLong.of(schedules));
+  }
+
+  /**
+   * Keeps the calls of these actions in one thread of each scenario of a {@linkplain #race race},
+   * as a queue with a single consumer demands for {@code oneThread("Poll", "Peek")}. Each use of
+   * this option declares another group.
+   */
+  public Drive oneThread(String... actions) {
+    Set<String> group = new TreeSet<>(List.of(actions));
+    return with(settings -> settings.exclusive.add(group));
   }
 
   /**
@@ -149,7 +200,8 @@ public final class Drive {
 
   /**
    * Sets the time after which a step, or the creation of a driver, is interrupted and fails. The
-   * default is 5 seconds.
+   * default is 5 seconds. In a race, calls count as blocked once none has ended for this virtual
+   * time.
    */
   public Drive stepTimeout(Duration limit) {
     Design.require(limit.isPositive(), "the timeout must be positive, but is " + limit);
@@ -303,12 +355,109 @@ public final class Drive {
         .mustBeRead();
   }
 
+  /**
+   * Calls one driver from several threads under the scheduler. The results, the refusals and the
+   * final variables must fit some order of the calls that keeps their order in time, and a call may
+   * stay blocked only if the spec disables it in the end. A failure is shrunk, and is printed with
+   * the arguments that repeat it.
+   *
+   * <p><i>Holds</i> means only that these schedules fitted the spec. A result that holds is printed
+   * with its seed. It is inconclusive if no calls overlapped, if nothing was compared, or if the
+   * time runs out, by default after five minutes, or after an hour if {@link #schedules} is set.
+   *
+   * @param scenario the only scenario to run, as in {@code race("Put(1)", "Take || Put(2); Take",
+   *     "Size")}: the calls before the threads, those of each thread, and those afterwards. Without
+   *     it, scenarios are drawn from the spec
+   * @throws IllegalArgumentException if the scenario is malformed, or if the factory is not a
+   *     {@link Factory} or a {@link SetupFactory} that can be serialised
+   */
+  public Result race(String... scenario) {
+    Settings settings = settings(_ -> {});
+    Serializable copied = serializable(settings.supplier == null ? factory : settings.supplier);
+    var request =
+        new RaceRequest(
+            copied,
+            List.of(scenario),
+            settings.seed,
+            settings.schedules.orElse(
+                scenario.length == 0
+                    ? RaceRequest.DEFAULT_SCHEDULES
+                    : RaceRequest.DEFAULT_SCRIPT_SCHEDULES),
+            design
+                .timeLimit()
+                .orElse(
+                    settings.schedules.isEmpty() ? DEFAULT_WALK_TIME : settings.defaultTimeLimit),
+            settings.stepTimeout,
+            settings.exclusive,
+            design.strict());
+    Class<?> test = copied.getClass().getNestHost();
+    Race.Report report =
+        RaceJvms.with(
+            test,
+            jvm -> {
+              List<Class<?>> classes = new ArrayList<>(List.of(test));
+              try (CallSpec<?> spec =
+                  callSpec(
+                      setup -> {
+                        classes.add(driverClass(setup));
+                        return classes.getLast();
+                      })) {
+                jvm.prepareFor(classes.toArray(new Class<?>[0]));
+                return new Race<>(spec, request, jvm).run();
+              }
+            });
+    Result result = Result.of(report.assessment(), design.title() + "  " + report.text());
+    if (report.assessment().isWithheld()) {
+      result =
+          result.withNote(
+              "Remove the cause, or take the risk with Design.strict(\"%s\")."
+                  .formatted(String.join("\", \"", new LinkedHashSet<>(result.warningCodes()))));
+    } else if (result.verdict() == Verdict.HOLDS && result.warnings().isEmpty()) {
+      System.out.println(result);
+    }
+    return result.mustBeRead();
+  }
+
+  private static Serializable serializable(Object factory) {
+    String problem = "it is not a Drive.Factory or a Drive.SetupFactory";
+    if (factory instanceof Serializable copied) {
+      try {
+        var _ = Serialization.write(copied);
+        return copied;
+      } catch (UncheckedIOException e) {
+        problem = "it captures an object of the class " + e.getCause().getMessage();
+      }
+    }
+    throw new IllegalArgumentException(
+        "a race copies the factory of its drivers to the scheduler's JVM, but "
+            + problem
+            + ". Pass a constructor reference, or a lambda that uses only static members and"
+            + " serialisable local variables");
+  }
+
+  /** Creates and closes one driver, because only an instance shows which class the factory uses. */
+  private Class<?> driverClass(Setup setup) {
+    try {
+      Object driver = Objects.requireNonNull(factory.apply(setup), "the driver is null");
+      if (driver instanceof AutoCloseable resource) {
+        resource.close();
+      }
+      return driver.getClass();
+    } catch (Exception | AssertionError e) {
+      throw new AdapterException("a driver could not be created and closed: " + e, e);
+    }
+  }
+
   private Drive with(Consumer<Settings> option) {
     return new Drive(design, factory, options.andThen(option));
   }
 
   /** Loads the spec, and binds a driver's class to it. The caller closes the result. */
   CallSpec<?> callSpec(Class<?> type) {
+    return callSpec(setup -> type);
+  }
+
+  private CallSpec<?> callSpec(Function<Setup, Class<?>> type) {
     // A plan limits the search for actions without a method, because the model may be infinite.
     Settings settings = settings(all -> all.request.plan(new WalkPlan.Script(List.of())));
     DriveRequest request = request(settings);
@@ -317,12 +466,8 @@ public final class Drive {
           BoundedModel model = design.boundedModel();
           try {
             return new TypedMethods(
-                    type,
-                    driver(model, settings),
-                    model,
-                    settings.timeOrigin,
-                    settings.absent.orElse(""))
-                .bind(request);
+                    driver(model, settings), model, settings.timeOrigin, settings.absent.orElse(""))
+                .bind(type, request);
           } catch (DriverException | SpecException | RuntimeException e) {
             model.close();
             throw e instanceof DriverException misfit ? badDriver(misfit) : e;
@@ -350,6 +495,7 @@ public final class Drive {
             design.timeLimit().orElse(settings.defaultTimeLimit));
     return settings
         .request
+        .seed(settings.seed)
         .budget(budget)
         .freedom(Freedom.of(settings.mayRefuse, settings.mayAccept))
         .declare(settings.declared)

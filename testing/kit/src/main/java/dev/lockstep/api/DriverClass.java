@@ -43,12 +43,12 @@ final class DriverClass {
 
   final Map<String, Member> shown = new LinkedHashMap<>();
   final List<Field> callsFields = new ArrayList<>();
+  final Class<?> type;
   final boolean byName;
 
   /** The methods that are named after an operator, but that take no steps. */
   final Set<String> uncalled = new TreeSet<>();
 
-  private final Class<?> type;
   private final Spec spec;
   private final ObservedValues values;
   private final ActionTree tree;

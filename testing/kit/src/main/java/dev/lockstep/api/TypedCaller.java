@@ -78,13 +78,12 @@ final class TypedCaller implements Caller {
    * @param absent the text of the value for null in all members, or the empty string
    */
   TypedCaller(
-      Class<?> type,
       DriverClass members,
       BoundedModel model,
       Map<String, TlaValue> start,
       Instant origin,
       String absent) {
-    this.type = type;
+    this.type = members.type;
     this.texts = model.texts();
     this.modelValues = Set.copyOf(model.spec().modelValues());
     this.origin = origin;

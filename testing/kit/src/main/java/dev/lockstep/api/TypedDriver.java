@@ -45,7 +45,7 @@ final class TypedDriver implements Driver, TypedSteps {
   private List<Diagnostic> warnings = List.of();
   private @Nullable DriverClass members;
   private @Nullable Object instance;
-  private @Nullable Class<?> onlyClass;
+  private @Nullable Function<Setup, Class<?>> onlyClass;
   private boolean isInitial;
 
   TypedDriver(
@@ -106,15 +106,15 @@ final class TypedDriver implements Driver, TypedSteps {
     start = state;
   }
 
-  /** Makes {@link #init} bind this class, and create no object. */
-  void bindWithoutInstance(Class<?> type) {
+  /** Makes {@link #init} bind the class that a function names, and keep no object. */
+  void bindWithoutInstance(Function<Setup, Class<?>> type) {
     onlyClass = type;
   }
 
   @Override
   public void init(Setup setup) throws Exception {
     if (onlyClass != null) {
-      members = new DriverClass(onlyClass, spec, values, exempt, unsupported.keySet());
+      members = new DriverClass(onlyClass.apply(setup), spec, values, exempt, unsupported.keySet());
       return;
     }
     close();

@@ -5,6 +5,7 @@ import dev.lockstep.calls.internal.Caller;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.design.internal.Failures;
+import dev.lockstep.driver.Setup;
 import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.CodeThread;
 import dev.lockstep.driver.internal.DeclaredExceptions;
@@ -25,14 +26,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The class of a typed driver as a {@link TlaCallSpec} sees it, which needs no instance. */
-record TypedMethods(
-    Class<?> type, TypedDriver driver, BoundedModel model, Instant origin, String absent)
+record TypedMethods(TypedDriver driver, BoundedModel model, Instant origin, String absent)
     implements TlaCallSpec.Methods {
 
   /** Binds the class as a drive would, and returns its spec, which then owns the model. */
-  CallSpec<?> bind(DriveRequest request) throws DriverException, SpecException {
+  CallSpec<?> bind(Function<Setup, Class<?>> type, DriveRequest request)
+      throws DriverException, SpecException {
     driver.bindWithoutInstance(type);
     try (CodeUnderTest code =
         new JavaImplementation(
@@ -70,10 +72,10 @@ record TypedMethods(
   public Caller caller(Map<String, TlaValue> start) {
     Design.require(
         driver.members().callsFields.isEmpty(),
-        type.getName()
+        driver.members().type.getName()
             + " has a field of the class Calls, which serves only one thread. Let its methods call"
             + " the code directly, and mark those that wait with @Action(blocks = true)");
-    return new TypedCaller(type, driver.members(), model, start, origin, absent);
+    return new TypedCaller(driver.members(), model, start, origin, absent);
   }
 
   @Override

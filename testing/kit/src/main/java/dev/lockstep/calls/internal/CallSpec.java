@@ -90,6 +90,11 @@ public interface CallSpec<S> extends AutoCloseable {
     return false;
   }
 
+  /** Returns whether a call is declared to wait where it is disabled, instead of refusing. */
+  default boolean blocks(ActionCall call) {
+    return false;
+  }
+
   /** Returns whether a state has been reached without leaving the bounds of the model. */
   default boolean isWithinBounds(S state) {
     return true;

@@ -129,12 +129,15 @@ public final class ParameterValues {
 
   private Function<TlaValue, ?> compound(Class<?> type, Type... arguments) {
     if (type.isEnum()) {
-      Map<String, Object> constants = new LinkedHashMap<>();
+      // The scheduler creates the constants again for each schedule, so only ordinals are kept.
+      Map<String, Integer> ordinals = new LinkedHashMap<>();
       for (Object constant : type.getEnumConstants()) {
-        constants.put(((Enum<?>) constant).name(), constant);
+        ordinals.put(((Enum<?>) constant).name(), ordinals.size());
       }
-      Map<TlaValue, Object> known = new HashMap<>();
-      return value -> known.computeIfAbsent(value, first -> choose(text(first), constants));
+      Map<TlaValue, Integer> known = new HashMap<>();
+      return value ->
+          type.getEnumConstants()[
+              known.computeIfAbsent(value, first -> choose(text(first), ordinals))];
     }
     if (type.isRecord() || (type.isSealed() && type.isInterface())) {
       if (type.getTypeParameters().length > 0) {

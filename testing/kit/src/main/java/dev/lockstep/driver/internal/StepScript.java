@@ -43,15 +43,20 @@ public record StepScript(int start, List<ActionCall> calls) {
           times = repeats;
         }
       }
-      lines.add(
-          calls.subList(at, at + period).stream()
-              .map(StepScript::text)
-              .collect(Collectors.joining("; ", times > 1 ? times + " * " : "", "")));
+      lines.add((times > 1 ? times + " * " : "") + line(calls.subList(at, at + period)));
       at += times * period;
     }
-    return lines.stream()
-        .map(line -> '"' + line.replace("\\", "\\\\").replace("\"", "\\\"") + '"')
-        .collect(Collectors.joining(", "));
+    return lines.stream().map(StepScript::literal).collect(Collectors.joining(", "));
+  }
+
+  /** Returns a line as a Java string literal. */
+  public static String literal(String line) {
+    return '"' + line.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
+  /** Returns the line that has these steps. */
+  public static String line(List<ActionCall> calls) {
+    return calls.stream().map(StepScript::text).collect(Collectors.joining("; "));
   }
 
   private static String text(ActionCall call) {

@@ -5,6 +5,7 @@ import dev.lockstep.calls.internal.Caller;
 import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.driver.internal.ActionRules;
+import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.ShownValue;
@@ -131,6 +132,9 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
       steps.add(new Step<>(new Outcome.Returned(results, false), target(state, step)));
     }
     Outcome other = rules.acceptsExactly() ? Outcome.REFUSED : Outcome.DONE;
+    if (!steps.isEmpty() && freedom.mayRefuse().containsKey(call.name())) {
+      steps.add(new Step<>(other, state));
+    }
     otherEndings(state, call, rules)
         .forEach(step -> steps.add(new Step<>(other, target(state, step))));
     return steps;
@@ -252,7 +256,7 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
         LossyComparison.ofMatch(
             new ShownValue(shown, shown, LoggedValue.of(shown), null), expected);
     if (loss == LossyComparison.Loss.ORDER || (loss != null && matches)) {
-      throw new IllegalArgumentException(loss.describe(name, shown.toString()));
+      throw new AdapterException(loss.describe(name, shown.toString()));
     }
   }
 
@@ -273,6 +277,11 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
   @Override
   public boolean isQuery(ActionCall call) {
     return methods.isQuery(call.name());
+  }
+
+  @Override
+  public boolean blocks(ActionCall call) {
+    return methods.blocks(call.name());
   }
 
   /** A bound that could not be removed from the spec disables calls that the code may take. */

@@ -135,6 +135,15 @@ public final class Exploration {
     return exploration.withWarnings(exploration.search(schedules));
   }
 
+  /**
+   * Examines a schedule that has failed in another search, as {@link #run} would, and shrinks it.
+   * Returns nothing if only the way of running it made it fail.
+   */
+  public static Optional<Finding> confirm(Subject subject, RunOptions failed) {
+    var exploration = new Exploration(subject, 1, failed.maxSteps());
+    return exploration.examine(failed, exploration.runOne(failed)).map(exploration::withWarnings);
+  }
+
   /** Returns the finding without its warnings. If it holds, its text only counts the schedules. */
   private Finding search(int schedules) {
     // An ordinary test may be too long to be traced without need.

@@ -25,13 +25,18 @@ public final class LibrariesUnderTest {
 
   private LibrariesUnderTest() {}
 
-  /** Returns the option for the JVM that runs a test class. */
-  public static String option(Class<?> test) {
+  /** Returns the option for the JVM that runs these classes of a test. */
+  public static String option(Class<?>... tests) {
     Set<String> packages = new TreeSet<>(Set.of(System.getProperty(PROPERTY, "")));
-    for (Class<?> type = test; type != Object.class && type != null; type = type.getSuperclass()) {
-      for (Class<?> member : type.getNestMembers()) {
-        String names = classFile(member);
-        PACKAGES.forEach((prefix, library) -> packages.add(names.contains(prefix) ? library : ""));
+    for (Class<?> test : tests) {
+      for (Class<?> type = test;
+          type != Object.class && type != null;
+          type = type.getSuperclass()) {
+        for (Class<?> member : type.getNestMembers()) {
+          String names = classFile(member);
+          PACKAGES.forEach(
+              (prefix, library) -> packages.add(names.contains(prefix) ? library : ""));
+        }
       }
     }
     packages.remove("");

@@ -14,7 +14,13 @@ public final class StackTraces {
       List.of(
           "dev.lockstep.scheduler.internal.",
           "dev.lockstep.api.ConcurrentTestExtension",
+          "dev.lockstep.api.ActionBinding",
           "dev.lockstep.api.DirectCalls",
+          "dev.lockstep.api.DriverMethod",
+          "dev.lockstep.api.TypedCaller",
+          "dev.lockstep.api.VariableBinding",
+          "dev.lockstep.calls.internal.",
+          "dev.lockstep.race.internal.",
           "dev.lockstep.api.ScheduledTestMethod",
           "junit.framework.",
           "org.junit.",

@@ -188,6 +188,18 @@ public final class Simulation {
     return Hooks.self().scheduler.run.hasSecondThread;
   }
 
+  /** Lets other threads run, in code that has no scheduling points of its own. */
+  public static void point() {
+    SimulatedThread self = Hooks.self();
+    self.location = 0;
+    self.scheduler.point(self, Site.BETWEEN_CALLS, null);
+  }
+
+  /** Describes the threads that wait, with their stacks. A line break precedes each. */
+  public static String describeWaits() {
+    return new WaitGraph(Hooks.self().scheduler).describeWaitingThreads();
+  }
+
   /** Returns whether the run has a trace. */
   public static boolean isTraced() {
     return Hooks.self().scheduler.run.options.traced();

@@ -1,0 +1,122 @@
+package dev.lockstep.race.internal;
+
+import dev.lockstep.calls.internal.CallHistory;
+import dev.lockstep.calls.internal.CallHistory.Entry;
+import dev.lockstep.calls.internal.Outcome;
+import dev.lockstep.trace.internal.LoggedValue;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Shows the history of a scenario as a table with one column for each thread. */
+final class HistoryTable {
+  private static final int MAX_SHOWN_OUTCOMES = 8;
+
+  private HistoryTable() {}
+
+  /** Returns the table. The calls in one row have overlapped. */
+  static String format(CallHistory history) {
+    int threads = history.entries().stream().mapToInt(Entry::thread).max().orElse(0);
+    List<String[]> rows = new ArrayList<>();
+    long rowEnd = -1;
+    for (Entry entry : history.entries()) {
+      if (entry.thread() > 0) {
+        if (entry.invoked() > rowEnd) {
+          rows.add(new String[threads]);
+          Arrays.fill(rows.getLast(), "");
+          rowEnd = Long.MAX_VALUE;
+        }
+        rows.getLast()[entry.thread() - 1] = text(entry);
+        rowEnd = Math.min(rowEnd, entry.hasEnded() ? entry.returned() : Long.MAX_VALUE);
+      }
+    }
+    List<String> lines = new ArrayList<>();
+    addSection(lines, "before", calls(history, Scenario.BEFORE));
+    addSection(lines, "", columns(rows, threads));
+    addSection(lines, "after", calls(history, Scenario.AFTER));
+    addSection(
+        lines,
+        "final",
+        history.variables().entrySet().stream()
+            .map(variable -> variable.getKey() + " = " + variable.getValue())
+            .toList());
+    return String.join("\n", lines);
+  }
+
+  private static List<String> columns(List<String[]> calls, int threads) {
+    if (calls.isEmpty()) {
+      return List.of();
+    }
+    List<String[]> rows = new ArrayList<>(calls);
+    rows.addFirst(new String[threads]);
+    Arrays.setAll(rows.getFirst(), column -> "thread " + (column + 1));
+    for (int i = 0; i < threads; i++) {
+      int column = i;
+      int width = rows.stream().mapToInt(row -> row[column].length()).max().orElseThrow();
+      rows.forEach(row -> row[column] += " ".repeat(width - row[column].length()));
+    }
+    return rows.stream().map(row -> "| " + String.join(" | ", row) + " |").toList();
+  }
+
+  private static List<String> calls(CallHistory history, int thread) {
+    return history.entries().stream()
+        .filter(entry -> entry.thread() == thread)
+        .map(HistoryTable::text)
+        .toList();
+  }
+
+  private static void addSection(List<String> lines, String title, List<String> rows) {
+    for (int i = 0; i < rows.size(); i++) {
+      lines.add("  %-7s %s".formatted(i == 0 ? title : "", rows.get(i)));
+    }
+  }
+
+  private static String text(Entry entry) {
+    return entry.call() + (entry.outcome().equals(Outcome.DONE) ? "" : ": " + entry.outcome());
+  }
+
+  /** Says why a history is violated, and names a call whose outcome no order explains. */
+  static String explain(CallHistory history, Orders<?> orders) {
+    String text =
+        "No order of these calls fits the spec"
+            + (history.variables().isEmpty() ? "." : " and ends with these variables.");
+    for (Entry entry : history.entries()) {
+      Set<Outcome> possible = orders.outcomes(new Scenario.Placed(entry.thread(), entry.call()));
+      if (entry.outcome() instanceof Outcome.Blocked) {
+        if (!possible.contains(Outcome.BLOCKED) && !possible.contains(Outcome.REFUSED)) {
+          return text + " " + entry.call() + " stays blocked, although the spec allows it.";
+        }
+      } else if (!entry.outcome().equals(Outcome.DONE)
+          && !possible.isEmpty()
+          && possible.size() <= MAX_SHOWN_OUTCOMES
+          && possible.stream().noneMatch(outcome -> resembles(outcome, entry.outcome()))) {
+        return "%s The spec gives %s only these outcomes: %s."
+            .formatted(
+                text,
+                entry.call(),
+                possible.stream().map(Outcome::toString).collect(Collectors.joining("; ")));
+      }
+    }
+    return history.entries().stream().allMatch(Entry::hasEnded)
+        ? text
+        : text + " A call may stay blocked only if the spec disables it in the end.";
+  }
+
+  /**
+   * Returns whether a seen outcome may stand for one of the spec, as a string for a model value.
+   */
+  private static boolean resembles(Outcome expected, Outcome seen) {
+    if (!(expected instanceof Outcome.Returned one && seen instanceof Outcome.Returned other)) {
+      return expected.equals(seen)
+          || (expected.equals(Outcome.REFUSED)
+              && seen instanceof Outcome.Returned returned
+              && returned.mayBeRefusal());
+    }
+    return one.values().size() == other.values().size()
+        && IntStream.range(0, one.values().size())
+            .allMatch(i -> LoggedValue.of(other.values().get(i)).matches(one.values().get(i)));
+  }
+}

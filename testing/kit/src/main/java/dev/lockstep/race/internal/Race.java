@@ -1,0 +1,262 @@
+package dev.lockstep.race.internal;
+
+import dev.lockstep.calls.internal.CallSpec;
+import dev.lockstep.catalog.internal.Nearest;
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.race.internal.ScheduleSearch.Suspect;
+import dev.lockstep.scheduler.internal.explore.Exploration;
+import dev.lockstep.scheduler.internal.explore.Finding;
+import dev.lockstep.scheduler.internal.run.RunOptions;
+import dev.lockstep.scheduler.internal.run.RunResult;
+import dev.lockstep.scheduler.internal.run.Serialization;
+import dev.lockstep.scheduler.internal.run.Task;
+import dev.lockstep.tlc.Verdict;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+
+/** One test of a driver with threads. This class is not thread-safe. */
+public final class Race<S> {
+  /** After this many scenarios in a row that must not be run, the spec is taken to have none. */
+  private static final int MAX_USELESS_DRAWS = 2_000;
+
+  /** The limit on the schedules of a drawn scenario, so that a replay runs at least as many. */
+  private static final int MAX_SCENARIO_SCHEDULES = RaceRequest.DEFAULT_SCRIPT_SCHEDULES / 2;
+
+  /** A JVM with the scheduler. */
+  public interface Jvm {
+    /** Runs a task in each schedule, and stops after the first run that does not complete. */
+    List<RunResult> run(Class<? extends Task> task, Serializable input, List<RunOptions> schedules);
+
+    /** Returns the names of the libraries, besides the JDK, that could not be preempted. */
+    List<String> librariesWithoutPoints();
+  }
+
+  /** The verdict of a race, and its explanation. */
+  public record Report(Assessment assessment, String text) {}
+
+  private final CallSpec<S> spec;
+  private final RaceRequest request;
+  private final Jvm jvm;
+  private final RaceCoverage coverage = new RaceCoverage();
+  private final Map<Integer, byte[]> programs = new HashMap<>();
+  private final long startNanos = System.nanoTime();
+
+  /** The number of schedules that each scenario has had. */
+  private final Map<Scenario, Integer> tried = new HashMap<>();
+
+  private long schedules;
+
+  public Race(CallSpec<S> spec, RaceRequest request, Jvm jvm) {
+    this.spec = spec;
+    this.request = request;
+    this.jvm = jvm;
+  }
+
+  /**
+   * Runs the race.
+   *
+   * @throws IllegalArgumentException if the driver or the given scenario does not fit the spec
+   */
+  public Report run() {
+    if (!request.script().isEmpty()) {
+      return replay(Scenario.parse(request.script(), spec.modelValues()));
+    }
+    var generator = new ScenarioGenerator<>(spec, request);
+    for (int useless = 0;
+        schedules < request.schedules() && useless < MAX_USELESS_DRAWS && hasTimeLeft(); ) {
+      Scenario scenario = generator.next().orElse(null);
+      useless = scenario == null ? useless + 1 : 0;
+      if (scenario != null) {
+        int calls = scenario.threads().stream().mapToInt(List::size).sum();
+        int earlier = tried.getOrDefault(scenario, 0);
+        long left = request.schedules() - schedules;
+        Optional<Suspect> suspect =
+            test(
+                scenario,
+                conflicts ->
+                    (int)
+                        Math.min(
+                            Math.min(left, MAX_SCENARIO_SCHEDULES),
+                            Math.max(2 * earlier, length(conflicts, calls - 1))));
+        if (suspect.isPresent()) {
+          return report(suspect.get(), /* shrinks= */ true);
+        }
+      }
+    }
+    request.exclusive().forEach(group -> requireKnown(group, generator.actions()));
+    return withoutFailure(generator.actions());
+  }
+
+  /** Returns the number of schedules for a scenario that has this many conflicting steps. */
+  static int length(int conflicts, int effort) {
+    return conflicts + (2 + conflicts / 4) * 2 * effort;
+  }
+
+  private Report replay(Scenario scenario) {
+    if (scenario.start() < 0 || scenario.start() >= spec.initialStates().size()) {
+      throw new IllegalArgumentException(
+          "the spec has no initial state #" + (scenario.start() + 1));
+    }
+    String problem = orders(scenario).problem();
+    if (!problem.isEmpty()) {
+      throw new IllegalArgumentException("this scenario cannot be run, because " + problem);
+    }
+    return test(scenario, _ -> (int) Math.min(Integer.MAX_VALUE, request.schedules()))
+        .map(suspect -> report(suspect, /* shrinks= */ false))
+        .orElseGet(() -> withoutFailure(Set.of()));
+  }
+
+  private static void requireKnown(Set<String> names, Set<String> actions) {
+    for (String name : names) {
+      if (!actions.contains(name)) {
+        throw new IllegalArgumentException(
+            "oneThread names %s%s, but the calls are %s"
+                .formatted(
+                    name,
+                    Nearest.to(name, actions)
+                        .map(near -> " (did you mean " + near + "?)")
+                        .orElse(""),
+                    String.join(", ", actions)));
+      }
+    }
+  }
+
+  private Optional<Suspect> test(Scenario scenario, IntUnaryOperator length) {
+    ScheduleSearch search = search(scenario);
+    Optional<Suspect> suspect = search.run(length);
+    schedules += search.schedules();
+    tried.merge(scenario, search.schedules(), Math::max);
+    return suspect;
+  }
+
+  private Report withoutFailure(Set<String> actions) {
+    List<Diagnostic> warnings = new ArrayList<>(coverage.warnings(actions));
+    warnings.addAll(spec.warnings());
+    Assessment assessment =
+        schedules >= request.schedules() || hasTimeLeft()
+            ? Assessment.of(Verdict.HOLDS, warnings).withEffects(request.strict())
+            : new Assessment(
+                Verdict.INCONCLUSIVE,
+                Optional.of(
+                    ResultCode.BUDGET_EXHAUSTED.with(
+                        "the time ran out; raise it with Design.withTimeLimit, or run fewer"
+                            + " schedules")),
+                warnings);
+    List<String> libraries = new ArrayList<>(List.of("the JDK"));
+    libraries.addAll(jvm.librariesWithoutPoints());
+    return new Report(
+        assessment,
+        heading(assessment)
+            + "\nnot preempted: "
+            + String.join(", ", libraries)
+            + warnings.stream()
+                .map(warning -> "\nwarning: " + warning.tagged())
+                .collect(Collectors.joining()));
+  }
+
+  /** Shrinks a suspect, and lets an exploration confirm it with fresh classes. */
+  private Report report(Suspect first, boolean shrinks) {
+    boolean isDoubtful =
+        first.result().ending() == RunResult.Ending.ESCAPED
+            || first.result().ending() == RunResult.Ending.STEP_LIMIT
+            || first.result().fastForwarded();
+    Suspect suspect = shrinks && !isDoubtful ? new ScenarioShrinker(this, first).shrink() : first;
+    String misfit = suspect.runs().misfit(suspect.result());
+    if (!misfit.isEmpty() && suspect.options().surveyed()) {
+      // The driver also has this value if no thread is preempted.
+      throw new IllegalArgumentException(misfit);
+    }
+    Optional<Finding> confirmed = Exploration.confirm(suspect.runs(), suspect.options());
+    Assessment assessment =
+        confirmed
+            .map(Finding::assessment)
+            .orElseGet(
+                () ->
+                    new Assessment(
+                        Verdict.INCONCLUSIVE,
+                        Optional.of(
+                            ResultCode.UNREPEATABLE_FAILURE.with(
+                                "a schedule failed, but not when its classes were loaded again."
+                                    + " Earlier drivers leave something behind, such as a file or a"
+                                    + " system property")),
+                        List.of()));
+    return new Report(
+        assessment,
+        (confirmed.isPresent()
+                ? TextFormats.word(assessment.verdict()) + scope()
+                : heading(assessment))
+            + confirmed.map(found -> details(found, assessment)).orElse("")
+            + "\n\nTo repeat this scenario, add this to driver(...):\n  "
+            + (request.seed() == 0 ? "" : ".seed(" + request.seed() + "L)")
+            + ".race("
+            + suspect.runs().scenario().toJava()
+            + ").assertHolds();");
+  }
+
+  /** Returns a finding without its first line, whose seed means nothing to the user of a race. */
+  private static String details(Finding found, Assessment assessment) {
+    return assessment.reasonTag() + found.text().substring(found.text().indexOf('\n'));
+  }
+
+  private String heading(Assessment assessment) {
+    return TextFormats.word(assessment.verdict())
+        + scope()
+        + assessment.reason().map(reason -> ": " + reason.text()).orElse("")
+        + assessment.reasonTag();
+  }
+
+  private String scope() {
+    return " (%s of %s, seed %d)"
+        .formatted(
+            TextFormats.count(schedules, "schedule"),
+            TextFormats.count(tried.size(), "scenario"),
+            request.seed());
+  }
+
+  ScheduleSearch search(Scenario scenario) {
+    byte[] program =
+        programs.computeIfAbsent(
+            scenario.start(),
+            start ->
+                Serialization.write(
+                    new ScenarioTask.Program(
+                        request.factory(),
+                        spec.caller(spec.initialStates().get(start)),
+                        Math.max(1, request.stepTimeout().toMillis()))));
+    return new ScheduleSearch(new ScenarioRuns<>(this, scenario, program), request.seed());
+  }
+
+  Orders<S> orders(Scenario scenario) {
+    return new Orders<>(spec, starts(scenario), request.script().isEmpty()).follow(scenario);
+  }
+
+  List<S> starts(Scenario scenario) {
+    return request.starts(spec, scenario.start());
+  }
+
+  boolean hasTimeLeft() {
+    return System.nanoTime() - startNanos < request.timeLimit().toNanos();
+  }
+
+  CallSpec<S> spec() {
+    return spec;
+  }
+
+  Jvm jvm() {
+    return jvm;
+  }
+
+  RaceCoverage coverage() {
+    return coverage;
+  }
+}

@@ -1,0 +1,189 @@
+package dev.lockstep.race.internal;
+
+import dev.lockstep.calls.internal.CallHistory;
+import dev.lockstep.calls.internal.CallHistory.Entry;
+import dev.lockstep.calls.internal.Caller;
+import dev.lockstep.calls.internal.Outcome;
+import dev.lockstep.driver.Setup;
+import dev.lockstep.driver.internal.AdapterException;
+import dev.lockstep.scheduler.internal.run.Serialization;
+import dev.lockstep.scheduler.internal.run.StackTraces;
+import dev.lockstep.scheduler.internal.run.Task;
+import dev.lockstep.scheduler.internal.runtime.Simulation;
+import dev.lockstep.tlc.internal.spec.ActionCall;
+import dev.lockstep.value.TlaValue;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the calls of a scenario under the scheduler, and returns their history. This class has no
+ * scheduling points, so its own steps are atomic.
+ */
+final class ScenarioTask implements Task {
+  /** The last program. It is kept, because its caller binds the driver's class at its first use. */
+  private static @Nullable Program program;
+
+  private static byte[] programBytes = new byte[0];
+
+  /** The serialised outputs of the last scenario, most of whose schedules have the same few. */
+  private static final Map<Output, byte[]> OUTPUTS = new HashMap<>();
+
+  private static @Nullable Scenario lastScenario;
+
+  /**
+   * The parts of a race that all scenarios from one initial state share.
+   *
+   * @param factory a {@link Supplier} of drivers, or a {@link Function} of their {@link Setup}
+   * @param timeoutMillis the virtual time without any response after which calls count as blocked
+   */
+  record Program(Serializable factory, Caller caller, long timeoutMillis) implements Serializable {}
+
+  /** A scenario, with a serialised {@link Program}. */
+  @SuppressWarnings("ArrayRecordComponent") // Inputs are not compared.
+  record Input(byte[] program, Scenario scenario) implements Serializable {}
+
+  /**
+   * The result of a run, which the task returns as the bytes of its serialised form.
+   *
+   * @param misfit why a value of the driver could not be converted, or the empty string
+   */
+  record Output(CallHistory history, String misfit) implements Serializable {}
+
+  private final List<Entry> entries = new ArrayList<>();
+  private long time;
+  private String misfit = "";
+
+  @Override
+  public Serializable run(Serializable given) throws Throwable {
+    Input input = (Input) given;
+    if (program == null || !Arrays.equals(programBytes, input.program())) {
+      program = (Program) Serialization.read(input.program(), getClass().getClassLoader());
+      programBytes = input.program();
+    }
+    if (!input.scenario().equals(lastScenario)) {
+      lastScenario = input.scenario();
+      OUTPUTS.clear();
+    }
+    Output output = run(program, input.scenario());
+    byte[] bytes = OUTPUTS.get(output);
+    if (bytes == null) {
+      bytes = Simulation.outside(() -> Serialization.write(output));
+      OUTPUTS.put(output, bytes);
+    }
+    return bytes;
+  }
+
+  private Output run(Program program, Scenario scenario) throws Exception {
+    Caller caller = program.caller();
+    Object driver = create(program.factory(), caller::setup);
+    call(caller, driver, Scenario.BEFORE, scenario.before());
+    List<Thread> threads = new ArrayList<>();
+    for (List<ActionCall> calls : scenario.threads()) {
+      int number = threads.size() + 1;
+      threads.add(start("thread " + number, () -> call(caller, driver, number, calls)));
+    }
+    boolean hasEnded = join(threads, program.timeoutMillis());
+    if (hasEnded && !scenario.after().isEmpty()) {
+      // These calls may block too.
+      Thread last = start("after", () -> call(caller, driver, Scenario.AFTER, scenario.after()));
+      threads.add(last);
+      hasEnded = join(List.of(last), program.timeoutMillis());
+    }
+    Map<String, TlaValue> variables = Map.of();
+    if (hasEnded) {
+      try {
+        variables = caller.observe(driver);
+      } catch (AdapterException e) {
+        misfit = String.valueOf(e.getMessage());
+      }
+      if (driver instanceof AutoCloseable resource) {
+        resource.close();
+      }
+    } else if (Simulation.isTraced()) {
+      Simulation.note("finds that calls stay blocked:" + indent(Simulation.describeWaits()));
+    }
+    return new Output(new CallHistory(List.copyOf(entries), variables), misfit);
+  }
+
+  @SuppressWarnings("unchecked") // The type of a factory is part of the API.
+  static Object create(Object factory, Supplier<Setup> setup) {
+    Object driver =
+        factory instanceof Supplier<?> supplier
+            ? supplier.get()
+            : ((Function<Setup, ?>) factory).apply(setup.get());
+    return Objects.requireNonNull(driver, "the factory of the driver returned null");
+  }
+
+  private static Thread start(String name, Runnable body) {
+    var thread = new Thread(body, name);
+    thread.start();
+    return thread;
+  }
+
+  /** Waits for the threads, and returns false once no call has ended within the timeout. */
+  private boolean join(List<Thread> threads, long timeoutMillis) throws InterruptedException {
+    for (Thread thread : threads) {
+      while (thread.isAlive()) {
+        long before = time;
+        thread.join(timeoutMillis);
+        if (time == before && thread.isAlive()) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private void call(Caller caller, Object driver, int thread, List<ActionCall> calls) {
+    boolean isTraced = Simulation.isTraced();
+    for (int i = 0; i < calls.size(); i++) {
+      if (i > 0 && thread > 0) {
+        // Without this, no other call could both begin and end between two calls of a thread.
+        Simulation.point();
+      }
+      ActionCall call = calls.get(i);
+      int index = entries.size();
+      long invoked = time++;
+      entries.add(new Entry(thread, call, Outcome.BLOCKED, invoked, 0));
+      if (isTraced) {
+        Simulation.note("begins " + call);
+      }
+      Outcome outcome;
+      String stack = "";
+      try {
+        outcome = caller.call(driver, call);
+      } catch (VirtualMachineError e) {
+        throw e;
+      } catch (Exception | Error e) {
+        outcome = Outcome.threw(e);
+        misfit = e instanceof AdapterException ? String.valueOf(e.getMessage()) : misfit;
+        stack = isTraced ? indent("\n  " + describe(e)) : "";
+      }
+      entries.set(index, new Entry(thread, call, outcome, invoked, time++));
+      if (isTraced) {
+        Simulation.note("ends " + call + ": " + outcome + stack);
+      }
+    }
+  }
+
+  /** Formats an exception outside of the schedule, because its methods may be the program's. */
+  private static String describe(Throwable thrown) {
+    try {
+      return Simulation.outside(() -> StackTraces.format(thrown));
+    } catch (Exception e) {
+      return thrown.getClass().getName();
+    }
+  }
+
+  private static String indent(String lines) {
+    return lines.replace("\n", "\n      ");
+  }
+}

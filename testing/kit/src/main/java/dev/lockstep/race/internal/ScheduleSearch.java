@@ -1,0 +1,132 @@
+package dev.lockstep.race.internal;
+
+import dev.lockstep.scheduler.internal.run.Delay;
+import dev.lockstep.scheduler.internal.run.RunOptions;
+import dev.lockstep.scheduler.internal.run.RunResult;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * The search for a failing schedule of one scenario. A race has thousands of scenarios, so this
+ * search is cheaper than an {@code Exploration}: all runs share their classes, and a failure is
+ * only a suspicion until an exploration has confirmed it. This class is not thread-safe.
+ *
+ * <p>The first schedules run the threads one after the other, and survey their conflicts. The next
+ * ones delay a thread before each conflicting step in turn, which finds the failures that need one
+ * preemption. The rest are random. A longer search begins with the schedules of a shorter one.
+ */
+final class ScheduleSearch {
+  /** The limit on the steps of a run. */
+  static final long MAX_STEPS = 1_000_000;
+
+  /** With these seeds, the threads run in the order of their numbers, and in the opposite one. */
+  private static final List<Long> ORDERS = List.of(1L, 3L);
+
+  private static final int FIRST_BATCH = 16;
+  private static final int MAX_BATCH = 256;
+  private static final int MAX_CONFLICTS = 4;
+
+  private final ScenarioRuns<?> runs;
+  private final SplittableRandom random;
+  private final List<RunOptions> conflicting = new ArrayList<>();
+  private final List<RunOptions> others = new ArrayList<>();
+  private final Set<Integer> sites = new HashSet<>();
+  private int done;
+
+  /** A run that does not hold, and its position in the search, from 1. */
+  record Suspect(ScenarioRuns<?> runs, RunOptions options, RunResult result, int position) {}
+
+  ScheduleSearch(ScenarioRuns<?> runs, long seed) {
+    this.runs = runs;
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** Returns the number of schedules that have been run. */
+  int schedules() {
+    return done;
+  }
+
+  /**
+   * Runs schedules until one does not hold.
+   *
+   * @param length returns the number of schedules for the number of conflicting steps
+   */
+  Optional<Suspect> run(IntUnaryOperator length) {
+    Optional<Suspect> suspect =
+        runAll(ORDERS.stream().map(seed -> options(seed).withSurvey(true)).toList());
+    int end = runs.scenario().threads().size() < 2 ? 0 : length.applyAsInt(conflicting.size());
+    while (suspect.isEmpty() && done < end && runs.hasTimeLeft()) {
+      List<RunOptions> batch = new ArrayList<>();
+      int size = Math.min(Math.clamp(2L * done, FIRST_BATCH, MAX_BATCH), end - done);
+      while (batch.size() < size) {
+        batch.add(schedule(done - ORDERS.size() + batch.size()));
+      }
+      suspect = runAll(batch);
+    }
+    return suspect;
+  }
+
+  private RunOptions schedule(int number) {
+    if (number < conflicting.size()) {
+      return conflicting.get(number);
+    }
+    int kind = (number - conflicting.size()) % 4;
+    if (kind == 0 && !others.isEmpty()) {
+      // The conflict of such a step may lie inside the JDK.
+      return others.remove(random.nextInt(others.size()));
+    }
+    // The small seeds stand for fixed orders.
+    long seed = random.nextLong(10, 1L << 40);
+    if (kind == 1 && !conflicting.isEmpty()) {
+      RunOptions delayed = conflicting.get(random.nextInt(conflicting.size()));
+      Delay delay = Objects.requireNonNull(delayed.delay());
+      return (random.nextBoolean() ? delayed : options(seed).withPreemptionSites(sites))
+          .withDelay(delay.withConflicts(1 + random.nextInt(MAX_CONFLICTS)));
+    }
+    return kind == 3 ? options(seed) : options(seed).withPreemptionSites(sites);
+  }
+
+  private Optional<Suspect> runAll(List<RunOptions> batch) {
+    // The scheduler stops after a run that does not complete, which may yet be harmless.
+    for (int from = 0; from < batch.size(); ) {
+      for (RunResult result : runs.run(batch.subList(from, batch.size()))) {
+        RunOptions options = batch.get(from++);
+        done++;
+        if (options.surveyed()) {
+          addDelays(options.withSurvey(false), result);
+        }
+        if (!runs.holds(result) && !isDueToFastClock(options, result)) {
+          return Optional.of(new Suspect(runs, options, result, done));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isDueToFastClock(RunOptions options, RunResult failed) {
+    return failed.fastForwarded()
+        && runs.holds(runs.run(List.of(options.withFastForward(false))).getFirst());
+  }
+
+  private void addDelays(RunOptions order, RunResult result) {
+    for (Delay delay : result.survey().conflicting()) {
+      sites.add(delay.site());
+      if (delay.thread() != 0) {
+        conflicting.add(order.withDelay(delay));
+      }
+    }
+    result.survey().others().stream()
+        .filter(delay -> delay.thread() != 0)
+        .forEach(delay -> others.add(order.withDelay(delay)));
+  }
+
+  private static RunOptions options(long seed) {
+    return RunOptions.forClass(seed).withMaxSteps(MAX_STEPS).withReuse(RunOptions.Reuse.CODE);
+  }
+}
