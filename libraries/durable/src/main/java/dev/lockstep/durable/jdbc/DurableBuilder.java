@@ -290,8 +290,7 @@ public final class DurableBuilder {
    *
    * <p>With {@code Thread.ofVirtual().factory()}, thousands of programs can run at a time. Steps
    * run in the thread of their program, and an interrupt ends a read from a socket only in a
-   * virtual thread. A program that abandons an attempt (see {@link Retry#withAttemptTimeout}) gets
-   * a new thread from this factory.
+   * virtual thread.
    */
   public DurableBuilder threads(ThreadFactory factory) {
     threads = Objects.requireNonNull(factory);

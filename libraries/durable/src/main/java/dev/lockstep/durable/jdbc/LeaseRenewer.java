@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Renews the leases of a worker's running executions. It runs in its own thread and never waits for
@@ -66,9 +67,21 @@ final class LeaseRenewer {
     return stopIfIdle();
   }
 
-  private boolean stopIfIdle() {
+  /** Returns the ids of the executions whose leases are being renewed. */
+  List<String> executions() {
     dropped.removeIf(run -> !run.thread().isInAction());
-    if (isClosed && running.isEmpty() && dropped.isEmpty()) {
+    return Stream.concat(running.values().stream(), dropped.stream())
+        .map(ProgramReplay::id)
+        .distinct()
+        .toList();
+  }
+
+  boolean isIdle() {
+    return executions().isEmpty();
+  }
+
+  private boolean stopIfIdle() {
+    if (isIdle() && isClosed) {
       stop.send();
     }
     return stop.isSent();

@@ -68,7 +68,7 @@ final class ProgramReplay implements Context {
     this.row = row;
     this.json = worker.settings().values;
     this.thread = new ProgramReplayThread(worker, row);
-    this.journal = new ProgramReplayJournal(worker, row, answer, thread, this::checkMayContinue);
+    this.journal = new ProgramReplayJournal(worker, row, answer, thread);
     this.actions = new ProgramReplayActions(worker, this, journal);
   }
 
@@ -94,13 +94,6 @@ final class ProgramReplay implements Context {
     return thread;
   }
 
-  /** Restarts the program in another thread. See {@link ProgramReplayThread#handOver}. */
-  void handOver(TimedAttempt attempt, Thread next) {
-    if (thread.handOver(attempt, next)) {
-      rewind();
-    }
-  }
-
   private void rewind() {
     journal.rewind();
     calls.clear();
@@ -110,10 +103,7 @@ final class ProgramReplay implements Context {
     isRewinding = false;
   }
 
-  /**
-   * Runs the program until it ends, has to wait, loses the execution, or is handed over to another
-   * thread.
-   */
+  /** Runs the program until it ends, has to wait, or loses the execution. */
   void runProgram() {
     thread.enter();
     try {
@@ -126,14 +116,10 @@ final class ProgramReplay implements Context {
     } catch (ExecutionLostError lost) {
       // This is a normal way for a run to end.
     } catch (RuntimeException | Error problem) {
-      if (!thread.isAbandoned()) {
-        journal.abortRun(problem);
-      }
+      journal.abortRun(problem);
     }
-    if (!thread.isAbandoned()) {
-      thread.exit();
-      journal.flushEvents();
-    }
+    thread.exit();
+    journal.flushEvents();
   }
 
   /** Runs the program once. Returns null if it must start again: see {@link #readAnswer}. */
@@ -141,7 +127,7 @@ final class ProgramReplay implements Context {
     try {
       return resultOfOneRun();
     } catch (ExecutionLostError lost) {
-      if (isRewinding && !thread.isAbandoned()) {
+      if (isRewinding) {
         return null;
       }
       throw lost;
@@ -170,7 +156,7 @@ final class ProgramReplay implements Context {
       throw fatal;
     } catch (Throwable failure) {
       MismatchException problem = pendingMismatch;
-      if (problem != null && failure.equals(thrown) && !thread.isAbandoned()) {
+      if (problem != null && failure.equals(thrown)) {
         pendingMismatch = null;
         checkMayContinue();
         if (callsWithValueException.add(problem.step())) {
@@ -330,7 +316,7 @@ final class ProgramReplay implements Context {
 
   /** Throws if the program must not continue, or must not continue in the calling thread. */
   void checkMayContinue() {
-    if (thread.isLost() || isRewinding || worker.isClosing() || thread.isAbandoned()) {
+    if (thread.isLost() || isRewinding || worker.isClosing()) {
       throw new ExecutionLostError(row.id());
     }
     if (!thread.isBetweenSteps()) {

@@ -47,9 +47,8 @@ final class ProgramReplayActions {
   }
 
   void run(int i, StepName step, Retry retry, Type type, Callable<?> action) {
-    TimedAttempt before = thread.abandonedIn(i);
-    long start = before == null ? startOfFirstAttempt(i, step) : before.position().start();
-    Result result = runAttempts(i, step, retry, type, action, start, before);
+    long start = startOfFirstAttempt(i, step);
+    Result result = runAttempts(i, step, retry, type, action, start);
     reportStepEnded(step.name(), result.state(), start);
     var _ = journal.recordStep(i, step, result, /* isLast= */ false);
   }
@@ -75,25 +74,12 @@ final class ProgramReplayActions {
     worker.settings().measure(metrics -> metrics.stepEnded(row.program(), step, state, took));
   }
 
-  /**
-   * Runs the attempts of a step until one succeeds or none is left.
-   *
-   * @param before the step's latest attempt if it was abandoned, otherwise null
-   */
+  /** Runs the attempts of a step until one succeeds or none is left. */
   private Result runAttempts(
-      int i,
-      StepName name,
-      Retry retry,
-      Type type,
-      Callable<?> action,
-      long start,
-      @Nullable TimedAttempt before) {
+      int i, StepName name, Retry retry, Type type, Callable<?> action, long start) {
     String where = where(i, name);
-    int attempt = before == null ? resumeAttempts(i, name) : before.position().attempt();
-    Throwable failure = before == null ? null : before.failure(null);
-    if (failure != null && attempt >= retry.attempts()) {
-      return Result.failed(failure);
-    }
+    int attempt = resumeAttempts(i, name);
+    Throwable failure = null;
     Duration waitLeft = MAX_WAIT_IN_RUN;
     while (true) {
       if (failure != null) {
@@ -112,8 +98,7 @@ final class ProgramReplayActions {
       thread.enterStep();
       try {
         if (retry.hasTimeout()) {
-          var at = new TimedAttempt.Position(i, attempt, start, where);
-          timed = journal.callOrAbort(new TimedAttempt(worker, replay, at, retry.timeout())::begin);
+          timed = journal.callOrAbort(new TimedAttempt(worker, thread, where, retry.timeout())::begin);
         }
         value = action.call();
       } catch (ExecutionLostError lost) {
@@ -135,7 +120,7 @@ final class ProgramReplayActions {
         // A completed action is recorded even while this process is closing.
         return resultOf(where, value, type);
       }
-      // An exception in a closing process or in an abandoned thread is not the outcome of the step.
+      // An exception in a closing process is not the outcome of the step.
       replay.checkMayContinue();
       if (attempt >= retry.attempts() || failure instanceof ValueException) {
         return Result.failed(Objects.requireNonNull(failure));

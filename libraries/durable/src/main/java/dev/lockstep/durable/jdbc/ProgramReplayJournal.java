@@ -35,9 +35,6 @@ final class ProgramReplayJournal {
   private final StoredExecution row;
   private final ProgramReplayThread thread;
 
-  /** A check that throws if the program must not continue. */
-  private final Runnable check;
-
   /** The last known state of the execution in the database. */
   private StoredExecution known;
 
@@ -58,12 +55,10 @@ final class ProgramReplayJournal {
       Worker worker,
       StoredExecution row,
       Acquired answer,
-      ProgramReplayThread thread,
-      Runnable check) {
+      ProgramReplayThread thread) {
     this.worker = worker;
     this.row = row;
     this.thread = thread;
-    this.check = check;
     this.known = row;
     this.w = worker.name();
     this.e = answer.execution();
@@ -124,7 +119,6 @@ final class ProgramReplayJournal {
    */
   boolean hasStep(int i, StepName asked) {
     if (i > run.steps().size()) {
-      finishCatchingUp();
       return false;
     }
     String recorded = run.steps().get(i - 1).name();
@@ -142,12 +136,6 @@ final class ProgramReplayJournal {
       throw new ExecutionLostError(row.id());
     }
     return true;
-  }
-
-  private void finishCatchingUp() {
-    if (thread.finishCatchingUp()) {
-      check.run();
-    }
   }
 
   /** Begins a call or a sleep unless the journal already has it, and returns its step number. */
@@ -422,7 +410,6 @@ final class ProgramReplayJournal {
       int before,
       @Nullable String problem,
       @Nullable StoredExecution child) {
-    finishCatchingUp();
     StoreClient.Response answer;
     try {
       answer = worker.requests().send(known, request, unwritten, problem, child);

@@ -4,16 +4,14 @@ import dev.lockstep.durable.jdbc.internal.connection.StatementTimer;
 import dev.lockstep.durable.jdbc.internal.table.StoredExecution;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The thread that runs a {@link ProgramReplay}, and the operations that other threads perform on
- * this thread. Other threads can interrupt the replay thread, take the execution away from that
- * thread, or replace that thread with a new one. This object's monitor guards the entry to and the
+ * this thread. Other threads can interrupt the replay thread, or take the execution away from that
+ * thread. This object's monitor guards the entry to and the
  * exit from each step.
  */
 final class ProgramReplayThread {
@@ -23,8 +21,8 @@ final class ProgramReplayThread {
   private final long startNanos = System.nanoTime();
   private boolean isInStep;
 
-  /** Whether the latest action has been interrupted. An abandoned action keeps its own flag. */
-  private AtomicBoolean isActionInterrupted = new AtomicBoolean();
+  /** Whether the latest action has been interrupted. */
+  private volatile boolean isActionInterrupted;
 
   /** Whether the action of a transactional step is running. */
   private boolean isInTransaction;
@@ -43,26 +41,13 @@ final class ProgramReplayThread {
 
   private volatile @Nullable Thread thread;
 
-  /** The threads that were abandoned in a hand-over. They must no longer change the run. */
-  private final Set<Thread> abandonedThreads = ConcurrentHashMap.newKeySet();
-
-  /** The attempt that caused the latest hand-over. */
-  private @Nullable TimedAttempt abandoned;
-
-  /**
-   * Whether the program is repeating its steps after a hand-over. It sends no requests to the store
-   * during that time.
-   */
-  private boolean isCatchingUp;
-
   ProgramReplayThread(Worker worker, StoredExecution row) {
     this.worker = worker;
     this.row = row;
   }
 
   /** Makes the calling thread the thread of the run. */
-  synchronized void enter() {
-    // During a hand-over, the timer holds this lock until the run is ready.
+  void enter() {
     thread = Thread.currentThread();
   }
 
@@ -96,11 +81,6 @@ final class ProgramReplayThread {
     return isReleased;
   }
 
-  /** Returns the latest attempt of step {@code i} if it was abandoned, and otherwise null. */
-  @Nullable TimedAttempt abandonedIn(int i) {
-    return abandoned != null && abandoned.position().step() == i ? abandoned : null;
-  }
-
   /**
    * Interrupts the thread if it is in a step, but never during the library's own database calls.
    */
@@ -113,16 +93,15 @@ final class ProgramReplayThread {
 
   /** Cancels the action's statements on SQLite after an interrupt or the execution's deadline. */
   private void limitStatements() {
-    AtomicBoolean isInterrupted = new AtomicBoolean();
-    isActionInterrupted = isInterrupted;
+    isActionInterrupted = false;
     // The row was last changed when this run acquired it.
     long nanos =
         TimeUnit.MILLISECONDS.toNanos(row.execution().promise().deadline() - row.changedAt());
-    StatementTimer.beginAction(() -> isInterrupted.get() || System.nanoTime() - startNanos > nanos);
+    StatementTimer.beginAction(() -> isActionInterrupted || System.nanoTime() - startNanos > nanos);
   }
 
   private void interrupt(Thread target) {
-    isActionInterrupted.set(true);
+    isActionInterrupted = true;
     target.interrupt();
   }
 
@@ -131,8 +110,7 @@ final class ProgramReplayThread {
    * execution, this worker has crashed and restarted. A run that is not in a step learns of the
    * loss from the store instead.
    *
-   * @return whether the execution was given up, which is false if the run is neither in a step nor
-   *     catching up
+   * @return whether the execution was given up, which is false if the run is not in a step
    */
   synchronized boolean giveUp() {
     isOver = true;
@@ -141,9 +119,6 @@ final class ProgramReplayThread {
     if (isInStep || isInTransaction) {
       markDropped();
       interrupt(Objects.requireNonNull(thread));
-    } else if (isCatchingUp) {
-      // The program may be waiting for a lock that the abandoned thread holds.
-      markDropped();
     }
     return isDropped;
   }
@@ -177,9 +152,7 @@ final class ProgramReplayThread {
 
   synchronized void leaveStep() {
     StatementTimer.endAction();
-    if (!isAbandoned()) {
-      isInStep = false;
-    }
+    isInStep = false;
     // Clear the interrupt. It was meant for the action, and must not reach the database calls
     // that follow.
     var _ = Thread.interrupted();
@@ -209,36 +182,5 @@ final class ProgramReplayThread {
     } finally {
       leaveStep();
     }
-  }
-
-  /**
-   * Abandons the thread that is stuck in an attempt, and starts {@code next}, which runs the
-   * program from the beginning. If this method throws, nothing has changed.
-   *
-   * @return whether the run was handed over
-   */
-  synchronized boolean handOver(TimedAttempt attempt, Thread next) {
-    if (isOver || worker.isClosing()) {
-      return false;
-    }
-    next.start();
-    abandonedThreads.add(Objects.requireNonNull(thread));
-    thread = null;
-    abandoned = attempt;
-    isInStep = false;
-    isCatchingUp = true;
-    return true;
-  }
-
-  /** Returns whether the calling thread was abandoned in a hand-over. */
-  boolean isAbandoned() {
-    return abandonedThreads.contains(Thread.currentThread());
-  }
-
-  /** Marks the end of catching up, and returns whether the run was catching up until now. */
-  synchronized boolean finishCatchingUp() {
-    boolean wasCatchingUp = isCatchingUp;
-    isCatchingUp = false;
-    return wasCatchingUp;
   }
 }

@@ -57,10 +57,9 @@ public record Retry(int attempts, Duration firstDelay, Duration longestDelay, Du
    * {@link java.util.concurrent.TimeoutException}. Like every action, the attempt runs in the
    * program's thread, with its thread-local values and locks.
    *
-   * <p>If the attempt has not ended 2 seconds after the interrupt, a new thread runs the program
-   * again from the beginning and continues after that attempt. The old thread keeps its locks until
-   * the action returns. It then gets an {@link ExecutionLostError}, and its result is not recorded.
-   * In a queue, the execution instead waits for the attempt, and keeps its slot.
+   * <p>The execution waits for an attempt that ignores the interrupt, so that no other attempt or
+   * step runs beside it. A read from a socket ignores it, except in a {@linkplain
+   * DurableBuilder#threads virtual thread}.
    */
   public Retry withAttemptTimeout(Duration time) {
     return new Retry(attempts, firstDelay, longestDelay, time);

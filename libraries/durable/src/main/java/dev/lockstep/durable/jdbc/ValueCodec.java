@@ -89,7 +89,7 @@ final class ValueCodec {
     if (!(value instanceof String)) {
       text = withNumbers(text, value, Object.class);
     }
-    text = check.withListsNote(text);
+    text = fingerprint.withNote(check.withListsNote(text), fields.parts(value));
     // The reader may declare a set where this value has a list.
     return asAnswer(
         text.indexOf(',') < 0 || value instanceof String
@@ -193,7 +193,7 @@ final class ValueCodec {
     public @Nullable Difference converted(Object value, @Nullable Object copy) {
       Difference own = undeclared(value);
       if (own == null) {
-        own = RecordedSubtypes.find(subtypes.toString(), fields.parts(copy));
+        own = RecordedSubtypes.find(subtypes.toString(), fields.parts(copy), null);
       }
       return own == null ? lossIn(textOrNull(value, Object.class), copy, Object.class) : own;
     }
@@ -263,7 +263,9 @@ final class ValueCodec {
   private @Nullable Difference lossIn(@Nullable String given, @Nullable Object result, Type type) {
     String again = textOrNull(result, type);
     try {
-      return given == null || again == null ? null : Conversion.compare(given, again);
+      return given == null || again == null || given.equals(again)
+          ? null
+          : Conversion.compare(given, again, pathsIn(result, type).maps());
     } catch (IOException notStandardJson) {
       return null;
     }
@@ -288,7 +290,7 @@ final class ValueCodec {
     try {
       return again != null
           && !text.startsWith(again)
-          && CanonicalJson.isReordered(text, again, setsIn(back, type));
+          && CanonicalJson.isReordered(text, again, pathsIn(back, type).sets());
     } catch (IOException notStandardJson) {
       // A user's serializer has written raw text, in which no list can be found.
       return false;
@@ -329,8 +331,10 @@ final class ValueCodec {
       pairs += check.subtypes;
     }
     List<Object> parts = fields.parts(back);
-    refuse(description, RecordedSubtypes.find(pairs, parts));
-    if (WhitespaceNotes.valueOf(text, EXACT) != null && type != Void.class && type != void.class) {
+    boolean isExact = WhitespaceNotes.valueOf(text, EXACT) != null;
+    refuse(
+        description, RecordedSubtypes.find(pairs, parts, isExact ? mapper.constructType(type) : null));
+    if (isExact && type != Void.class && type != void.class) {
       Difference loss = lossIn(WhitespaceNotes.withoutNote(text), back, type);
       if (loss != null && loss.path().isEmpty() && !(back instanceof Enum)) {
         // No later version of a class explains this. See isWrongJsonType.
@@ -501,8 +505,8 @@ final class ValueCodec {
       return true;
     }
     try {
-      Set<String> sets = new HashSet<>(setsIn(value, type));
-      sets.addAll(setsIn(read("an input", text, type), type));
+      Set<String> sets = new HashSet<>(pathsIn(value, type).sets());
+      sets.addAll(pathsIn(read("an input", text, type), type).sets());
       String given = CanonicalJson.of(text, sets);
       // The type may have gained a field since the input was stored.
       return given.equals(CanonicalJson.of(stored, sets))
@@ -515,10 +519,10 @@ final class ValueCodec {
     }
   }
 
-  private Set<String> setsIn(@Nullable Object value, Type type) throws IOException {
-    CanonicalJson.SetFinder finder = new CanonicalJson.SetFinder();
+  private CanonicalJson.PathFinder pathsIn(@Nullable Object value, Type type) throws IOException {
+    CanonicalJson.PathFinder finder = new CanonicalJson.PathFinder();
     var _ = serialize(value, type, new RecordedZones(), finder::watching);
-    return finder.paths();
+    return finder;
   }
 
   static String abbreviate(String text) {

@@ -22,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,7 +215,9 @@ final class Worker {
       drop(before);
     }
     try {
-      threadFor(replay, () -> {}).start();
+      Thread thread = settings.threads.newThread(() -> runReplay(replay));
+      thread.setName(name + " runs " + replay.id());
+      thread.start();
     } catch (RuntimeException | Error e) {
       settings.report(
           e, "execution \"%s\" has no thread: %s; it is tried again".formatted(row.id(), e));
@@ -229,27 +232,17 @@ final class Worker {
     }
   }
 
-  /** Returns an unstarted thread that runs {@code first} and then the replay. */
-  Thread threadFor(ProgramReplay replay, Runnable first) {
-    Thread thread = settings.threads.newThread(() -> runReplay(replay, first));
-    thread.setName(name + " runs " + replay.id());
-    return thread;
-  }
-
-  private void runReplay(ProgramReplay replay, Runnable first) {
+  private void runReplay(ProgramReplay replay) {
     try {
-      first.run();
       replay.runProgram();
     } finally {
-      if (!replay.thread().isAbandoned()) {
-        if (isClosing()) {
-          claims.release(replay.row());
-        }
-        boolean hadKeptLease = replay.mayHaveLease() && claims.endKeptLease(replay.row());
-        freeSlotOnce(replay);
-        if (hadKeptLease) {
-          store.workAlarm().ringWithin(0);
-        }
+      if (isClosing()) {
+        claims.release(replay.row());
+      }
+      boolean hadKeptLease = replay.mayHaveLease() && claims.endKeptLease(replay.row());
+      freeSlotOnce(replay);
+      if (hadKeptLease) {
+        store.workAlarm().ringWithin(0);
       }
     }
   }
@@ -315,7 +308,8 @@ final class Worker {
   /**
    * Stops the worker, and releases its executions. The poller stops first, because it would
    * otherwise acquire them again. An action that outlasts the timeout keeps its lease, and its own
-   * thread releases the execution.
+   * thread releases the execution. This method waits for it, because the caller may go on to close
+   * the data source that the lease needs.
    */
   void close(Duration timeout) {
     closing.send();
@@ -324,19 +318,23 @@ final class Worker {
     wasInterrupted |= !joinUnlessInterrupted(logThread);
     running.values().forEach(run -> run.thread().interrupt());
     long end = System.nanoTime() + timeout.toNanos();
-    while (!running.isEmpty() && System.nanoTime() < end && !wasInterrupted) {
-      try {
-        store.workAlarm().await(Duration.ofMillis(20));
-      } catch (InterruptedException e) {
-        wasInterrupted = true;
-      }
-    }
+    wasInterrupted =
+        wasInterrupted || !waitWhile(() -> !leases.isIdle() && System.nanoTime() - end < 0);
     for (ProgramReplay run : running.values()) {
       // No action can begin any more.
       if (!run.thread().isInAction()) {
         claims.release(run.row());
         running.remove(run.id(), run);
       }
+    }
+    if (!leases.close() && !wasInterrupted && !isJvmEnding()) {
+      String message =
+          ("close() waits for a step of the executions %s, which ignores its interrupt and needs"
+                  + " the data source for its lease. Give what it waits for a timeout of its own."
+                  + " To stop waiting, end the process")
+              .formatted(leases.executions());
+      settings.report(new StillRunningException(message));
+      wasInterrupted = !waitWhile(() -> !leases.isIdle() && !isJvmEnding());
     }
     if (leases.close()) {
       wasInterrupted |= !joinUnlessInterrupted(leaseThread);
@@ -345,6 +343,28 @@ final class Worker {
     timer.shutdownNow();
     if (wasInterrupted) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Waits while a condition is true. Returns false if the thread was interrupted. */
+  private boolean waitWhile(BooleanSupplier condition) {
+    try {
+      while (condition.getAsBoolean()) {
+        store.workAlarm().await(Duration.ofMillis(20));
+      }
+      return true;
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+
+  /** Returns whether the shutdown hooks have started. The end of the JVM then stops all actions. */
+  private static boolean isJvmEnding() {
+    try {
+      var _ = Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      return false;
+    } catch (IllegalStateException shutdownInProgress) {
+      return true;
     }
   }
 

@@ -65,7 +65,7 @@ class KeptLeaseTest extends OnEachDatabase {
 
   @Test
   void a_step_keeps_its_lease_after_close_and_its_result_is_recorded() throws InterruptedException {
-    // An interrupt spares the five seconds for which close waits.
+    // Without an interrupt, close would wait for the step.
     Thread.currentThread().interrupt();
     holder.close();
     assertThat(Thread.interrupted()).isTrue();

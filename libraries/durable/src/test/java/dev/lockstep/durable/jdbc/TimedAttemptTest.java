@@ -104,12 +104,20 @@ class TimedAttemptTest {
 
   @Test
   @Tag("ci")
-  void the_program_continues_without_an_action_that_ignores_its_interrupt()
-      throws InterruptedException {
+  void nothing_overtakes_an_attempt_that_ignores_its_interrupt() throws InterruptedException {
     Durable durable = fixture.start(trying(this::ignoreInterrupts));
+    Handle<String> handle = durable.run("e", "p", "", LONG);
 
-    assertThat(durable.<String>run("e", "p", "", LONG).get(TIMEOUT)).isEqualTo(TIMEOUT_EXCEPTION);
-    assertThat(begun).hasValue(2);
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      int reports = attempt;
+      DurableFixture.until(() -> fixture.problems.size() == reports);
+      assertThatExceptionOfType(StillRunningException.class)
+          .isThrownBy(() -> handle.get(Duration.ofMillis(100)));
+      assertThat(begun).hasValue(attempt);
+      goOn.release();
+    }
+
+    assertThat(handle.get(TIMEOUT)).isEqualTo(TIMEOUT_EXCEPTION);
     assertThat(durable.status("e").attempts()).isEqualTo(1);
     assertThat(fixture.problems)
         .hasSize(2)
@@ -117,150 +125,68 @@ class TimedAttemptTest {
     SpecRuns.assertIsRun(durable, "e");
   }
 
-  @Test
-  @Tag("ci")
-  void the_next_attempt_has_the_thread_local_values_and_the_abandoned_one_has_no_effect()
-      throws InterruptedException {
-    AtomicInteger before = new AtomicInteger();
-    Semaphore finish = new Semaphore(0);
-    List<Throwable> thrown = new CopyOnWriteArrayList<>();
-    Callable<String> action =
-        () -> threads.size() == 1 ? ignoreInterrupts() : "second of " + TENANT.get();
-    Durable durable =
-        fixture.startRunning(
-            (context, input) -> {
-              threads.add(Thread.currentThread());
-              TENANT.set(input);
-              context.run("before", Integer.class, before::incrementAndGet);
-              Call<String> call = context.call("ask", LONG, String.class);
-              String charged;
-              try {
-                charged = context.run("charge", TWICE, String.class, action);
-              } catch (ExecutionLostError lost) {
-                thrown.add(lost);
-                thrown.add(catchThrowable(() -> context.run("undo", String.class, () -> "")));
-                thrown.add(catchThrowable(() -> context.transact("t", String.class, c -> "")));
-                thrown.add(
-                    catchThrowable(() -> context.startChild("c", "q", "", LONG, String.class)));
-                thrown.add(catchThrowable(call::await));
-                throw new OutOfMemoryError("of the thread that was left behind");
-              }
-              context.run("after", Boolean.class, () -> hasWaited(finish));
-              return charged + call.await();
-            });
-    Handle<String> handle = durable.run("e", "p", "acme", LONG);
-    durable.resolve("e", "ask", "!");
-    DurableFixture.until(finish::hasQueuedThreads);
-
-    goOn.release();
-    assertThat(threads.getFirst().join(TIMEOUT)).isTrue();
-    assertThat(thrown).hasSize(5).hasOnlyElementsOfType(ExecutionLostError.class);
-    assertThat(handle.status().steps()).hasSize(3);
-    finish.release();
-
-    assertThat(handle.get(TIMEOUT)).isEqualTo("second of acme!");
-    assertThat(before).hasValue(1);
-    assertThat(handle.status().attempts()).isEqualTo(1);
-    assertThat(fixture.problems).singleElement().isInstanceOf(StillRunningException.class);
-    SpecRuns.assertIsRun(durable, "e");
-  }
-
-  private static boolean hasWaited(Semaphore until) throws InterruptedException {
-    until.acquire();
-    return true;
-  }
-
-  /** The state of a run relative to its hand-over. */
-  enum Moment {
-    BEFORE,
-    DURING,
-    AFTER
-  }
-
   /** Starts an execution whose first attempt hangs, in a process with one slot. */
-  private Durable startedUntil(Moment moment) throws InterruptedException {
-    Retry retry = moment == Moment.BEFORE ? Retry.none().withAttemptTimeout(LONG) : TWICE;
-    Semaphore never = new Semaphore(0);
+  private Durable startHanging() throws InterruptedException {
+    Callable<String> hang =
+        () -> {
+          threads.add(Thread.currentThread());
+          return ignoreInterrupts();
+        };
     Durable durable =
         fixture.start(
-            fixture
-                .running(
-                    (context, input) -> {
-                      threads.add(Thread.currentThread());
-                      if (moment == Moment.DURING && threads.size() == 2) {
-                        // Block as if waiting for a lock that the first thread holds.
-                        goOn.acquireUninterruptibly();
-                      }
-                      context.run(
-                          "charge",
-                          retry,
-                          String.class,
-                          () -> threads.size() == 1 ? ignoreInterrupts() : "");
-                      return context.run("wait", String.class, () -> "" + hasWaited(never));
-                    })
+            trying(hang)
                 .program("echo", String.class, String.class, (context, input) -> input)
                 .lease(Duration.ofSeconds(3))
                 .concurrency(1));
     durable.run("e", "p", "", LONG);
-    DurableFixture.until(
-        () ->
-            switch (moment) {
-              case BEFORE -> goOn.getQueueLength() == 1;
-              case DURING -> goOn.getQueueLength() == 2;
-              case AFTER -> never.hasQueuedThreads();
-            });
+    DurableFixture.until(goOn::hasQueuedThreads);
     return durable;
   }
 
-  private void endThreads() throws InterruptedException {
-    goOn.release(2);
-    for (Thread thread : threads) {
-      assertThat(thread.join(TIMEOUT)).isTrue();
-    }
+  private void assertFreesTheSlot(Durable durable) throws InterruptedException {
+    assertThat(durable.<String>run("next", "echo", "x", LONG).get(TIMEOUT)).isEqualTo("x");
+    goOn.release();
+    assertThat(threads.getFirst().join(TIMEOUT)).isTrue();
+    assertThat(durable.status("e").steps()).isEmpty();
+    SpecRuns.assertIsRun(durable, "e");
   }
 
-  @ParameterizedTest
-  @EnumSource
+  @Test
   @Tag("ci")
-  void a_cancel_frees_the_slot(Moment moment) throws InterruptedException {
-    Durable durable = startedUntil(moment);
+  void a_cancel_frees_the_slot() throws InterruptedException {
+    Durable durable = startHanging();
 
     durable.cancel("e");
 
-    assertThat(durable.<String>run("next", "echo", "x", LONG).get(TIMEOUT)).isEqualTo("x");
-    endThreads();
-    assertThat(durable.status("e").steps()).hasSize(moment == Moment.AFTER ? 1 : 0);
-    SpecRuns.assertIsRun(durable, "e");
+    assertFreesTheSlot(durable);
   }
 
-  @ParameterizedTest
-  @EnumSource
+  @Test
   @Tag("ci")
-  void a_halt_by_another_process_frees_the_slot(Moment moment) throws InterruptedException {
-    Durable durable = startedUntil(moment);
+  void a_halt_by_another_process_frees_the_slot() throws InterruptedException {
+    Durable durable = startHanging();
 
     fixture.start(fixture.builder().concurrency(0)).halt("e", "to look at it");
 
-    assertThat(durable.<String>run("next", "echo", "x", LONG).get(TIMEOUT)).isEqualTo("x");
-    endThreads();
-    assertThat(durable.status("e").steps()).hasSize(moment == Moment.AFTER ? 1 : 0);
-    SpecRuns.assertIsRun(durable, "e");
+    assertFreesTheSlot(durable);
   }
 
-  @ParameterizedTest
-  @EnumSource
-  @Tag("long")
-  void a_process_that_closes_gives_the_execution_back(Moment moment) throws InterruptedException {
-    Durable durable = startedUntil(moment);
-
-    durable.close();
-
+  @Test
+  @Tag("ci")
+  void close_waits_for_the_step_and_then_gives_the_execution_back() throws InterruptedException {
+    Durable durable = startHanging();
     Durable other = fixture.start(fixture.builder().concurrency(0));
-    assertThat(other.status("e").taskState())
-        .isEqualTo(moment == Moment.BEFORE ? TaskState.ACQUIRED : TaskState.PENDING);
-    endThreads();
+
+    Thread closing = Thread.ofPlatform().start(durable::close);
+
+    DurableFixture.until(
+        () -> fixture.problems.stream().anyMatch(e -> e.toString().contains("close() waits")));
+    assertThat(closing.join(Duration.ofMillis(100))).isFalse();
+    assertThat(other.status("e").taskState()).isEqualTo(TaskState.ACQUIRED);
+    goOn.release();
+    assertThat(closing.join(TIMEOUT)).isTrue();
     assertThat(other.status("e").taskState()).isEqualTo(TaskState.PENDING);
-    assertThat(other.status("e").steps()).hasSize(moment == Moment.DURING ? 0 : 1);
+    assertThat(other.status("e").steps()).isEmpty();
     SpecRuns.assertIsRun(other, "e");
   }
 
@@ -282,24 +208,5 @@ class TimedAttemptTest {
     goOn.release(3);
     assertThat(late.get(TIMEOUT)).isEqualTo("done");
     assertThat(next.get(TIMEOUT)).isEqualTo("done");
-  }
-
-  @Test
-  @Tag("ci")
-  void a_hand_over_without_a_thread_is_tried_again() throws InterruptedException {
-    AtomicInteger made = new AtomicInteger();
-    Durable durable =
-        fixture.start(
-            trying(() -> begun.get() == 0 ? ignoreInterrupts() : "second")
-                .threads(
-                    work -> {
-                      if (made.incrementAndGet() == 2) {
-                        throw new OutOfMemoryError("unable to create native thread");
-                      }
-                      return Thread.ofPlatform().daemon().unstarted(work);
-                    }));
-
-    assertThat(durable.<String>run("e", "p", "", LONG).get(TIMEOUT)).isEqualTo("second");
-    assertThat(fixture.problems.peek()).hasMessageContaining("there is no thread");
   }
 }

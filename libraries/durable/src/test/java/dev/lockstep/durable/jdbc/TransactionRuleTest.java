@@ -108,11 +108,11 @@ class TransactionRuleTest {
       Effect besideWrite = database.hasRowLocks() ? STORED : REFUSED;
       try (EntityManagerFactory factory = HibernateTest.factory(pool)) {
         manager = new JpaTransactionManager(factory);
-        withAnyManager(besideWrite);
+        withAnyManager(besideWrite, JOINED);
         withJpa();
       }
       manager = new DataSourceTransactionManager(pool);
-      withAnyManager(besideWrite);
+      withAnyManager(besideWrite, source == Source.POOL_WITHOUT_AUTO_COMMIT ? REFUSED : JOINED);
       withJdbc(source, besideWrite);
       withoutSpring(source, besideWrite);
       cells.assertAll();
@@ -138,14 +138,14 @@ class TransactionRuleTest {
     }
   }
 
-  private void withAnyManager(Effect besideWrite) {
+  private void withAnyManager(Effect besideWrite, Effect outsideMethod) {
+    row("template", outsideMethod, () -> template(this::write, this::call, this::end));
     row("method", JOINED, () -> method(this::call, this::end));
     row("inner method", JOINED, () -> method(() -> method(this::call), this::end));
-    row("template", JOINED, () -> template(this::write, this::call, this::end));
     row("method with an event", JOINED, () -> method(listener(), this::call, this::end));
     row(
         "listener before the commit",
-        JOINED,
+        outsideMethod,
         () -> method(this::write, listener(TransactionPhase.BEFORE_COMMIT, this::call, this::end)));
     row("listener", STORED, () -> method(this::write, listener(this::call, this::await)));
     row(
@@ -187,11 +187,11 @@ class TransactionRuleTest {
         () ->
             template(
                 this::write,
-                this::otherCall,
+                () -> joining().run("before " + id, "p", "", LONG),
                 () -> method(PROPAGATION_REQUIRES_NEW, this::call, this::end)));
     row(
         "within another database's transaction",
-        JOINED,
+        outsideMethod,
         () -> method(this::write, () -> onAnotherDatabase(this::call), this::end));
   }
 
@@ -216,6 +216,11 @@ class TransactionRuleTest {
   private void withJdbc(Source source, Effect besideWrite) {
     boolean tellsEnd = source == Source.DURABLE_SQLITE;
     boolean isManual = source == Source.POOL_WITHOUT_AUTO_COMMIT;
+    row("template, joining", JOINED, () -> template(this::write, this::callJoining, this::end));
+    row(
+        "listener with a template that has written",
+        isManual ? REFUSED : AT_CLEANUP,
+        () -> method(listener(() -> template(this::write, this::call))));
     row(
         "first call of a template",
         isManual ? REFUSED : JOINED,
@@ -356,7 +361,11 @@ class TransactionRuleTest {
   }
 
   private void callJoining() {
-    callOn(durable.joining(DataSourceUtils.getConnection(pool)));
+    callOn(joining());
+  }
+
+  private Durable joining() {
+    return durable.joining(DataSourceUtils.getConnection(pool));
   }
 
   private void callBesideMyBatis() {

@@ -53,6 +53,9 @@ class UnwrappedConnectionTest extends OnEachDatabase {
       strings = {
         "CLOSE ALL",
         "RESET ALL; DISCARD TEMP; SET CONSTRAINTS ALL IMMEDIATE",
+        "SAVEPOINT a; ROLLBACK WORK TO a",
+        "SELECT '; ROLLBACK', E'\\'; ROLLBACK', $a$ $$; ROLLBACK $a$ AS \"; ABORT\"",
+        "SELECT 1 /* /* */ ; ROLLBACK */ -- ; COMMIT",
         "DECLARE lockstep_action CURSOR FOR SELECT 1",
         "DO $größe$ BEGIN EXECUTE 'SELECT 1'; END $größe$"
       })
@@ -95,20 +98,47 @@ class UnwrappedConnectionTest extends OnEachDatabase {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_conflict_after_a_rollback_does_not_repeat_the_step(boolean usesDriver) {
+  @CsvSource({"false, 0", "true, 1"})
+  void a_conflict_after_a_rollback_does_not_repeat_the_step(boolean usesDriver, String rows) {
     fixture.execute("CREATE TABLE seen (id INT)");
     InTransaction<String> action =
         connection -> {
-          execute(
-              usesDriver ? connection.unwrap(Connection.class) : connection,
-              "ROLLBACK; INSERT INTO seen VALUES (1)");
+          try {
+            execute(
+                usesDriver ? connection.unwrap(Connection.class) : connection,
+                "ROLLBACK; INSERT INTO seen VALUES (1)");
+          } catch (SQLException refused) {
+            assertThat(usesDriver).isFalse();
+          }
           throw new SQLException("a conflict", "40001");
         };
 
     step.assertFailsOnce(step.start(fixture, action), "transaction ended during the action");
 
-    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("1");
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo(rows);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ROLLBACK",
+        "abort",
+        "CLOSE ALL; COMMIT",
+        "SELECT '\\'; ROLLBACK WORK",
+        "SELECT E'\\''; /* a /* nested */ comment's end */ ROLLBACK",
+        "SELECT 1 AS a$b$; -- to the end\nROLLBACK AND NO CHAIN /* to */"
+      })
+  void a_script_that_would_end_the_transaction_is_refused_before_it_runs(String sql) {
+    fixture.execute("CREATE TABLE seen (id INT)");
+    InTransaction<String> action =
+        connection -> {
+          execute(connection, sql + "; INSERT INTO seen VALUES (1)");
+          return "done";
+        };
+
+    step.assertFailsOnce(step.start(fixture, action), "Do not send COMMIT or ROLLBACK");
+
+    assertThat(fixture.text("SELECT COUNT(*) FROM seen")).isEqualTo("0");
   }
 
   @ParameterizedTest

@@ -46,6 +46,8 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import com.fasterxml.jackson.core.type.TypeReference;
+import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
@@ -542,6 +544,78 @@ class ValueComparisonTest {
     assertThatExceptionOfType(ValueException.class)
         .isThrownBy(() -> json.checkRead("it", text, Sheet.class, Sheet.class, other))
         .withMessageContaining("another order");
+  }
+
+  @Test
+  void an_answer_with_a_collection_of_a_library_is_refused_in_another_order() {
+    String text = json.write("it", new Sheet(new Table(Map.of("a", 1, "b", 2)), 1));
+    assertThat(answer(text, Sheet.class)).isInstanceOf(Sheet.class);
+
+    Tags.ORDER.set(Comparator.reverseOrder());
+    try {
+      assertThatExceptionOfType(ValueException.class)
+          .isThrownBy(() -> answer(text, Sheet.class))
+          .withMessageContaining("another order");
+    } finally {
+      Tags.ORDER.remove();
+    }
+  }
+
+  private @Nullable Object answer(String text, Type type) {
+    Object back = json.read("it", text, type);
+    json.checkRead("it", text, type, type, back);
+    return back;
+  }
+
+  @Test
+  void an_answer_does_not_become_a_string_in_a_place_of_type_object() {
+    for (Object value : List.of(new UUID(1, 2), Double.NaN, Thread.State.NEW, new Date(5))) {
+      String alone = json.write("it", value);
+      String inMap = json.write("it", Map.of("a", List.of(value), "b", "text"));
+
+      assertThat(answer(alone, value.getClass())).isEqualTo(value);
+      assertThatExceptionOfType(ValueException.class)
+          .isThrownBy(() -> answer(alone, Object.class))
+          .withMessageContaining("would come back as a string or a number");
+      assertThatExceptionOfType(ValueException.class).isThrownBy(() -> answer(inMap, Map.class));
+      // An earlier release has stored the answer.
+      assertThat(answer(withoutNote(inMap), Map.class)).isInstanceOf(Map.class);
+    }
+    String text = json.write("it", List.of(Double.NaN));
+    assertThat(answer(text, new TypeReference<List<Double>>() {}.getType()))
+        .isEqualTo(List.of(Double.NaN));
+    assertThat(answer(json.write("it", new UUID(1, 2)), String.class))
+        .isEqualTo(new UUID(1, 2).toString());
+  }
+
+  @Test
+  void the_result_of_a_child_does_not_become_a_string_in_a_place_of_type_object() {
+    String earlier = json.write("it", new UUID(1, 2), UUID.class);
+    String text = ValueCodec.asAnswer(earlier);
+    Object back = json.read("it", text, Object.class);
+
+    json.checkRead("it", earlier, UUID.class, Object.class, back);
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> json.checkRead("it", text, UUID.class, Object.class, back));
+  }
+
+  record Seats(Map<Integer, String> byNumber) {}
+
+  @Test
+  void converted_keys_do_not_merge() {
+    Map<String, Object> merging = Map.of("byNumber", Map.of("1", "Ann", "01", "Bob"));
+    Map<String, Object> distinct = Map.of("byNumber", Map.of("1", "Ann", "2", "Bob"));
+
+    assertThat(answer(json.write("it", distinct), Seats.class))
+        .isEqualTo(new Seats(Map.of(1, "Ann", 2, "Bob")));
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> answer(json.write("it", merging), Seats.class))
+        .withMessageContaining("at value.byNumber, the key \"01\"");
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> json.write("an input", merging, Seats.class));
+    Type numbered = new TypeReference<Map<Integer, String>>() {}.getType();
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> json.write("an input", merging.get("byNumber"), numbered));
   }
 
   @Test

@@ -248,13 +248,10 @@ public final class SpringTransactions {
     }
     // Two places look like an open transaction: afterCommit of a method that has thrown a checked
     // exception, and a TransactionTemplate within afterCompletion. A call there is committed only
-    // by the return to auto-commit. In the second, it may also share the fate of the template's
-    // SQL.
+    // by the return to auto-commit. In the second, it may also share the fate of the template's SQL.
     boolean isInMethod = starter != null && call(manager, "getCurrentTransactionName") != null;
     boolean isOpen =
-        mayBeAfterCommit
-            ? isInMethod && restoresAutoCommit
-            : isInMethod || restoresAutoCommit || hasChanges(bound.connection());
+        mayBeAfterCommit ? isInMethod && restoresAutoCommit : isInMethod || restoresAutoCommit;
     if (isOpen && own == null && isOnlyTransaction()) {
       Class<?>[] types = {callbackType};
       Object observer =

@@ -120,6 +120,12 @@ abstract sealed class TransactionMark {
     }
 
     @Override
+    boolean wouldEnd(String sql) {
+      // A rollback would remove the guard, and the rest of the script would then commit.
+      return PostgresScript.endsTransaction(sql);
+    }
+
+    @Override
     void afterStatement(boolean wasOrdinary) throws SQLException {
       try {
         // An ordinary statement is not worth a round trip. The final check does not rely on this.

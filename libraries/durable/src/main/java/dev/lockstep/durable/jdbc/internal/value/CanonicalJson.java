@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.SequencedCollection;
 import java.util.Set;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
  */
 public final class CanonicalJson {
 
-  private static final String ELEMENT = "[]";
+  static final String ELEMENT = "[]";
 
   private static final ObjectMapper TREES =
       JacksonLimits.allowLongTexts(new ObjectMapper())
@@ -81,17 +82,18 @@ public final class CanonicalJson {
     return node.isObject() ? "{" + all + "}" : "[" + all + "]";
   }
 
-  private static String quoted(String name) {
+  static String quoted(String name) {
     return new TextNode(name).toString();
   }
 
-  /** Finds the paths of the sets in a value while the value is being serialized. */
-  public static final class SetFinder {
+  /** Finds the paths of the sets and the maps in a value while the value is being serialized. */
+  public static final class PathFinder {
 
+    private final Set<String> maps = new HashSet<>();
     private final Set<String> unordered = new HashSet<>();
     private final Set<String> ordered = new HashSet<>();
 
-    /** Returns a generator that writes to {@code out} and records the path of each array. */
+    /** Returns a generator that writes to {@code out} and records the paths. */
     public JsonGenerator watching(JsonGenerator out) {
       return new JsonGeneratorDelegate(out, /* delegateCopyMethods= */ false) {
         @Override
@@ -100,12 +102,25 @@ public final class CanonicalJson {
           (isUnordered(array) ? unordered : ordered).add(path(array.getParent()));
           super.writeEndArray();
         }
+
+        @Override
+        public void writeStartObject(Object value) throws IOException {
+          if (value instanceof Map) {
+            maps.add(path(getOutputContext()));
+          }
+          super.writeStartObject(value);
+        }
       };
     }
 
     /** Returns the paths at which only sets, and no lists, were written. */
-    public Set<String> paths() {
+    public Set<String> sets() {
       return unordered.stream().filter(path -> !ordered.contains(path)).collect(Collectors.toSet());
+    }
+
+    /** Returns the paths at which maps were written. */
+    public Set<String> maps() {
+      return maps;
     }
 
     private static boolean isUnordered(JsonStreamContext array) {

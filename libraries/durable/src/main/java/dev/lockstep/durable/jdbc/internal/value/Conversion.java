@@ -7,29 +7,45 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a value that is read as another type than it was written as, such as a map that is read as
- * a record. Its JSON is compared with that of the result. No digit, truth value or element may be
- * lost. The reader's type decides what a string means, and which fields it skips.
+ * a record. Its JSON is compared with that of the result. No digit, truth value, element or key of
+ * a map may be lost. The reader's type decides what a string means, and which fields it skips.
  */
 public final class Conversion {
 
-  private Conversion() {}
+  private static final String ADVICE = "Pass a value of the type that the program declares";
 
-  /** Returns the first loss between the JSON that was read and that of the result, if any. */
-  public static @Nullable Difference compare(String given, String result) throws IOException {
-    return given.equals(result)
-        ? null
-        : compare(CanonicalJson.tree(given), CanonicalJson.tree(result));
+  private final Set<String> maps;
+
+  private Conversion(Set<String> maps) {
+    this.maps = maps;
   }
 
-  private static @Nullable Difference compare(JsonNode given, JsonNode result) {
+  /**
+   * Returns the first loss between the JSON that was read and that of the result, if any.
+   *
+   * @param maps the {@linkplain CanonicalJson paths} of the maps in the result
+   */
+  public static @Nullable Difference compare(String given, String result, Set<String> maps)
+      throws IOException {
+    return new Conversion(maps).compare(CanonicalJson.tree(given), CanonicalJson.tree(result), "");
+  }
+
+  private @Nullable Difference compare(JsonNode given, JsonNode result, String path) {
     if (given.isObject() && result.isObject()) {
       for (Iterator<String> names = given.fieldNames(); names.hasNext(); ) {
         String name = names.next();
-        Difference loss = result.has(name) ? compare(given.get(name), result.get(name)) : null;
+        String key = CanonicalJson.quoted(name);
+        if (!result.has(name) && given.hasNonNull(name) && maps.contains(path)) {
+          // Keys such as "1" and "01" would merge.
+          return Difference.of("the key " + key, "another key, or not at all", ADVICE);
+        }
+        Difference loss =
+            result.has(name) ? compare(given.get(name), result.get(name), path + key) : null;
         if (loss != null) {
           return loss.within("." + name);
         }
@@ -37,8 +53,9 @@ public final class Conversion {
       return null;
     }
     if (given.isArray() && result.isArray() && given.size() == result.size()) {
+      String inner = path + CanonicalJson.ELEMENT;
       for (int i = 0; i < given.size(); i++) {
-        if (compare(given.get(i), result.get(i)) != null) {
+        if (compare(given.get(i), result.get(i), inner) != null) {
           // The reader may have sorted the elements.
           Difference loss =
               Unmatched.find(
@@ -47,7 +64,7 @@ public final class Conversion {
                   (one, other) ->
                       compare(
                           (JsonNode) Objects.requireNonNull(one),
-                          (JsonNode) Objects.requireNonNull(other)));
+                          (JsonNode) Objects.requireNonNull(other), inner));
           return loss == null ? null : loss.within("[]");
         }
       }
@@ -55,7 +72,7 @@ public final class Conversion {
     }
     return isKept(given, result)
         ? null
-        : Difference.of(given, result, "Pass a value of the type that the program declares");
+        : Difference.of(given, result, ADVICE);
   }
 
   private static List<JsonNode> elements(JsonNode array) {

@@ -89,7 +89,7 @@ public final class ValueFields {
         || value instanceof String
         || value instanceof Integer
         || value instanceof Long
-        || value instanceof Double
+        || (value instanceof Double number && Double.isFinite(number))
         || value instanceof Boolean;
   }
 
