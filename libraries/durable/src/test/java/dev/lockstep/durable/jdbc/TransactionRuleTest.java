@@ -73,7 +73,7 @@ class TransactionRuleTest {
     AT_CLEANUP,
     /** Another connection sees the execution on return, and it stays. */
     STORED,
-    /** The call throws, names both explicit forms, and leaves nothing. */
+    /** The call or its template throws, names the way out, and leaves nothing. */
     REFUSED
   }
 
@@ -138,14 +138,14 @@ class TransactionRuleTest {
     }
   }
 
-  private void withAnyManager(Effect besideWrite, Effect outsideMethod) {
-    row("template", outsideMethod, () -> template(this::write, this::call, this::end));
+  private void withAnyManager(Effect besideWrite, Effect besideAnotherDatabase) {
+    row("template", JOINED, () -> template(this::write, this::call, this::end));
     row("method", JOINED, () -> method(this::call, this::end));
     row("inner method", JOINED, () -> method(() -> method(this::call), this::end));
     row("method with an event", JOINED, () -> method(listener(), this::call, this::end));
     row(
         "listener before the commit",
-        outsideMethod,
+        JOINED,
         () -> method(this::write, listener(TransactionPhase.BEFORE_COMMIT, this::call, this::end)));
     row("listener", STORED, () -> method(this::write, listener(this::call, this::await)));
     row(
@@ -187,11 +187,11 @@ class TransactionRuleTest {
         () ->
             template(
                 this::write,
-                () -> joining().run("before " + id, "p", "", LONG),
+                this::otherCall,
                 () -> method(PROPAGATION_REQUIRES_NEW, this::call, this::end)));
     row(
         "within another database's transaction",
-        outsideMethod,
+        besideAnotherDatabase,
         () -> method(this::write, () -> onAnotherDatabase(this::call), this::end));
   }
 
@@ -216,11 +216,10 @@ class TransactionRuleTest {
   private void withJdbc(Source source, Effect besideWrite) {
     boolean tellsEnd = source == Source.DURABLE_SQLITE;
     boolean isManual = source == Source.POOL_WITHOUT_AUTO_COMMIT;
-    row("template, joining", JOINED, () -> template(this::write, this::callJoining, this::end));
     row(
         "listener with a template that has written",
         isManual ? REFUSED : AT_CLEANUP,
-        () -> method(listener(() -> template(this::write, this::call))));
+        () -> method(listener(this::templateThatMayNotCommit)));
     row(
         "first call of a template",
         isManual ? REFUSED : JOINED,
@@ -361,11 +360,16 @@ class TransactionRuleTest {
   }
 
   private void callJoining() {
-    callOn(joining());
+    callOn(durable.joining(DataSourceUtils.getConnection(pool)));
   }
 
-  private Durable joining() {
-    return durable.joining(DataSourceUtils.getConnection(pool));
+  private void templateThatMayNotCommit() {
+    try {
+      template(this::write, this::call);
+    } catch (IllegalStateException e) {
+      assertThat(e).hasMessageContaining("Give it REQUIRES_NEW");
+      onReturn = REFUSED;
+    }
   }
 
   private void callBesideMyBatis() {

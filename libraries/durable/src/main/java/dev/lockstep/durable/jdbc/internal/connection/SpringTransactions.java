@@ -211,7 +211,7 @@ public final class SpringTransactions {
     for (Object callback : callbacks) {
       if (Proxy.isProxyClass(callback.getClass())
           && Proxy.getInvocationHandler(callback) instanceof Observer observer) {
-        own = observer.holder.equals(bound.holder()) ? observer : own;
+        own = observer.bound.holder().equals(bound.holder()) ? observer : own;
       } else {
         Class<?> declaring = method(callback.getClass(), "afterCommit").getDeclaringClass();
         mayBeAfterCommit |= !declaring.equals(callbackType);
@@ -248,14 +248,17 @@ public final class SpringTransactions {
     }
     // Two places look like an open transaction: afterCommit of a method that has thrown a checked
     // exception, and a TransactionTemplate within afterCompletion. A call there is committed only
-    // by the return to auto-commit. In the second, it may also share the fate of the template's SQL.
+    // by the return to auto-commit. Without that, it needs an observer that checks the commit.
     boolean isInMethod = starter != null && call(manager, "getCurrentTransactionName") != null;
+    boolean isCertain = isInMethod || restoresAutoCommit;
     boolean isOpen =
-        mayBeAfterCommit ? isInMethod && restoresAutoCommit : isInMethod || restoresAutoCommit;
+        mayBeAfterCommit
+            ? isInMethod && restoresAutoCommit
+            : isCertain || (isOnlyTransaction() && hasChanges(bound.connection()));
     if (isOpen && own == null && isOnlyTransaction()) {
       Class<?>[] types = {callbackType};
       Object observer =
-          Proxy.newProxyInstance(callbackType.getClassLoader(), types, new Observer(bound));
+          Proxy.newProxyInstance(callbackType.getClassLoader(), types, new Observer(bound, !isCertain));
       var _ = invoke(method(manager, "registerSynchronization", types), null, observer);
     }
     return isOpen ? State.OPEN : State.IN_DOUBT;
@@ -271,11 +274,13 @@ public final class SpringTransactions {
 
   /** A callback that learns of the end of a transaction that was once known to be open. */
   private static final class Observer implements InvocationHandler {
-    private final Object holder;
+    private final Bound bound;
+    private final boolean checksCommit;
     private State state = State.OPEN;
 
-    Observer(Bound bound) {
-      holder = bound.holder();
+    Observer(Bound bound, boolean checksCommit) {
+      this.bound = bound;
+      this.checksCommit = checksCommit;
     }
 
     @Override
@@ -293,7 +298,14 @@ public final class SpringTransactions {
           return Integer.MIN_VALUE;
         }
         case "beforeCompletion" -> state = State.IN_DOUBT;
-        case "afterCommit" -> state = State.NONE;
+        case "afterCommit" -> {
+          state = State.NONE;
+          if (checksCommit && hasChanges(bound.connection())) {
+            throw new IllegalStateException(
+                "Spring has committed neither this transaction nor its calls of Durable, because it"
+                    + " began within a listener of one that had ended. Give it REQUIRES_NEW");
+          }
+        }
         default -> {}
       }
       return null;
