@@ -556,8 +556,8 @@ public final class Durable implements AutoCloseable {
    * Stops running executions, and releases those of this process so that other processes can
    * continue them immediately. This method interrupts running steps, and waits until they return,
    * because they need the data source to keep their leases. It stops waiting if the calling thread
-   * is interrupted, and after 5 seconds if the JVM is shutting down. On a view from {@link #joining}
-   * or {@link #separately}, it does nothing.
+   * is interrupted, and after 5 seconds if the JVM is shutting down. On a view from {@link
+   * #joining} or {@link #separately}, it does nothing.
    */
   @Override
   public void close() {

@@ -98,7 +98,8 @@ final class ProgramReplayActions {
       thread.enterStep();
       try {
         if (retry.hasTimeout()) {
-          timed = journal.callOrAbort(new TimedAttempt(worker, thread, where, retry.timeout())::begin);
+          timed =
+              journal.callOrAbort(new TimedAttempt(worker, thread, where, retry.timeout())::begin);
         }
         value = action.call();
       } catch (ExecutionLostError lost) {

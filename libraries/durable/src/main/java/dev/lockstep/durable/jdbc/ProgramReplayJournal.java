@@ -52,10 +52,7 @@ final class ProgramReplayJournal {
   private int fork;
 
   ProgramReplayJournal(
-      Worker worker,
-      StoredExecution row,
-      Acquired answer,
-      ProgramReplayThread thread) {
+      Worker worker, StoredExecution row, Acquired answer, ProgramReplayThread thread) {
     this.worker = worker;
     this.row = row;
     this.thread = thread;

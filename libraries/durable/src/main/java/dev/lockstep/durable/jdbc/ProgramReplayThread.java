@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The thread that runs a {@link ProgramReplay}, and the operations that other threads perform on
  * this thread. Other threads can interrupt the replay thread, or take the execution away from that
- * thread. This object's monitor guards the entry to and the
- * exit from each step.
+ * thread. This object's monitor guards the entry to and the exit from each step.
  */
 final class ProgramReplayThread {
 

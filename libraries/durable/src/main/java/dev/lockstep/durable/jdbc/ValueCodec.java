@@ -333,7 +333,8 @@ final class ValueCodec {
     List<Object> parts = fields.parts(back);
     boolean isExact = WhitespaceNotes.valueOf(text, EXACT) != null;
     refuse(
-        description, RecordedSubtypes.find(pairs, parts, isExact ? mapper.constructType(type) : null));
+        description,
+        RecordedSubtypes.find(pairs, parts, isExact ? mapper.constructType(type) : null));
     if (isExact && type != Void.class && type != void.class) {
       Difference loss = lossIn(WhitespaceNotes.withoutNote(text), back, type);
       if (loss != null && loss.path().isEmpty() && !(back instanceof Enum)) {

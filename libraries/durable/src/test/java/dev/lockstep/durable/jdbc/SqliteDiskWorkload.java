@@ -60,7 +60,10 @@ final class SqliteDiskWorkload {
 
   /** Returns a URL with which SQLite itself does not make a commit durable before it returns. */
   private static String lazyUrl(Path file, String mode) {
-    return "jdbc:sqlite:" + file + "?synchronous=NORMAL&journal_mode=" + mode;
+    // With NORMAL, SQLite's manual allows a power cut to corrupt a file that has a rollback
+    // journal.
+    String level = mode.equals("wal") ? "NORMAL" : "FULL";
+    return "jdbc:sqlite:" + file + "?synchronous=" + level + "&journal_mode=" + mode;
   }
 
   /** Works in the folder that is the argument. */

@@ -4,7 +4,6 @@ import static dev.lockstep.durable.jdbc.DurableFixture.LONG;
 import static dev.lockstep.durable.jdbc.DurableFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.lockstep.durable.TaskState;
 import java.io.IOException;
@@ -21,8 +20,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests that an action with a timeout runs in its program's thread, and that an action that times

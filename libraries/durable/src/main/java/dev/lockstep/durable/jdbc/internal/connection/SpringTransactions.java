@@ -258,7 +258,8 @@ public final class SpringTransactions {
     if (isOpen && own == null && isOnlyTransaction()) {
       Class<?>[] types = {callbackType};
       Object observer =
-          Proxy.newProxyInstance(callbackType.getClassLoader(), types, new Observer(bound, !isCertain));
+          Proxy.newProxyInstance(
+              callbackType.getClassLoader(), types, new Observer(bound, !isCertain));
       var _ = invoke(method(manager, "registerSynchronization", types), null, observer);
     }
     return isOpen ? State.OPEN : State.IN_DOUBT;

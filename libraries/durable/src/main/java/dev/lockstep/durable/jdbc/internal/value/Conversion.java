@@ -64,15 +64,14 @@ public final class Conversion {
                   (one, other) ->
                       compare(
                           (JsonNode) Objects.requireNonNull(one),
-                          (JsonNode) Objects.requireNonNull(other), inner));
+                          (JsonNode) Objects.requireNonNull(other),
+                          inner));
           return loss == null ? null : loss.within("[]");
         }
       }
       return null;
     }
-    return isKept(given, result)
-        ? null
-        : Difference.of(given, result, ADVICE);
+    return isKept(given, result) ? null : Difference.of(given, result, ADVICE);
   }
 
   private static List<JsonNode> elements(JsonNode array) {
