@@ -55,6 +55,14 @@
       <scope>compile</scope>
       <optional>true</optional>
     </dependency>
+    <!-- Needed only if a user passes an Arbitrary to Design.withArguments. -->
+    <dependency>
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik-api</artifactId>
+      <version>${jqwik.version}</version>
+      <scope>compile</scope>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>

@@ -1,6 +1,8 @@
 package dev.lockstep.api;
 
 import dev.lockstep.calls.internal.CallSpecs;
+import dev.lockstep.calls.internal.model.JavaModel;
+import dev.lockstep.calls.internal.model.ModelSpec;
 import dev.lockstep.causality.Order;
 import dev.lockstep.check.internal.AcceptedWarnings;
 import dev.lockstep.common.internal.result.Strictness;
@@ -30,10 +32,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A TLA+ spec with its configuration, and the entry point for all checks of it.
+ * A TLA+ spec with its configuration, and the entry point for all checks of it. {@linkplain #like A
+ * Java class} can stand for the spec in the tests of a driver.
  *
  * <pre>{@code
  * static final Design LOCK = Design.of("Lock.tla").with("Client", "a", "b");
@@ -96,6 +100,75 @@ public final class Design {
   }
 
   /**
+   * Returns a design whose spec is a plain sequential class, the <i>model</i>. Each call of the
+   * code must return what the model's method with the same name and parameters returns, or throw an
+   * exception of the same class. The model needs no {@code equals} and no copying, but its results
+   * must depend only on its calls. A method of it blocks where it calls {@link Drive#assume} with
+   * false; see also {@link #withBlocking}.
+   *
+   * <pre>{@code
+   * Design.like(ArrayDeque::new, "offer", "poll").race(MyQueue::new).assertHolds();
+   * }</pre>
+   *
+   * <p>The design tests drivers. Its other methods need TLA+, and throw an {@link
+   * IllegalArgumentException}.
+   *
+   * @param models creates an instance of the model each time
+   * @param methods the methods of the driver to call. An overloaded one is written as in {@code
+   *     "remove(Object)"}. Without any, these are the methods with {@link Action} or {@link Query},
+   *     or else all that are not private
+   */
+  public static Design like(Supplier<?> models, String... methods) {
+    Object model = Objects.requireNonNull(models.get(), "the factory of the model returned null");
+    ModelSpec.close(model);
+    return like(
+        JavaModel.nameOf(model.getClass()), new JavaModel(Optional.of(models), List.of(methods)));
+  }
+
+  private static Design like(String title, JavaModel model) {
+    return new Design(Definition.of(title).with(all -> all.javaModel = Optional.of(model)));
+  }
+
+  /**
+   * Works like {@link #like}, with the driver as its own model. A race then shows that concurrent
+   * calls behave as if they were made one at a time, but not that those results are right.
+   */
+  public static Design likeItself(String... methods) {
+    return like("Sequential", new JavaModel(Optional.empty(), List.of(methods)));
+  }
+
+  /**
+   * Returns a design that calls a method with these arguments, in all combinations. This needs a
+   * {@linkplain #like Java class as the spec}.
+   *
+   * @param domains for each parameter, a {@code Collection} of values that nobody changes, or an
+   *     {@code Arbitrary} of jqwik, from which the {@linkplain Drive#seed seed} draws eight values
+   */
+  public Design withArguments(String method, Object... domains) {
+    List<Object> all = List.of(domains);
+    return changeModel("withArguments", model -> model.withDomains(method, all));
+  }
+
+  /**
+   * Works like {@link #withArguments(String, Object...)}, for all other parameters of a type. A
+   * type variable has the type of its bound, such as {@code Object}. By default, numbers and
+   * objects are 0 to 2, strings are "a" to "c", and records and collections are made of such
+   * values.
+   */
+  public Design withArguments(Class<?> type, Object domain) {
+    return changeModel("withArguments", model -> model.withDomain(type, domain));
+  }
+
+  /**
+   * Returns a design in which these methods of the {@linkplain #like model} may really wait, as
+   * {@code take} of a blocking queue does. Where they wait without a timeout, the code must block.
+   * {@link Action#blocks} has the same effect.
+   */
+  public Design withBlocking(String... methods) {
+    return changeModel("withBlocking", model -> model.withBlocking(List.of(methods)));
+  }
+
+  /**
    * Returns a design in which a constant has this value, whatever the configuration or a log says.
    * The value may be a boolean, a 32-bit integer, a string, a {@code UUID} (as a string), an enum
    * constant, a {@code Set}, a {@code List} (a sequence), a {@code Duration} (in milliseconds), a
@@ -109,7 +182,7 @@ public final class Design {
    */
   public Design with(String constant, Object value) {
     Objects.requireNonNull(value, "the constant " + constant + " is null; pass the spec's value");
-    return change(settings -> settings.constants.put(constant, value));
+    return changeTla("with", settings -> settings.constants.put(constant, value));
   }
 
   /** Returns a design in which a constant is the set of the given elements. */
@@ -126,7 +199,7 @@ public final class Design {
    *     catalog, it is the name of a model
    */
   public Design withConfig(String name) {
-    return change(settings -> settings.config = name);
+    return changeTla("withConfig", settings -> settings.config = name);
   }
 
   /**
@@ -135,28 +208,30 @@ public final class Design {
    * Next}.
    */
   public Design withInvariants(String... names) {
-    return change(settings -> settings.invariants.addAll(identifiers(names)));
+    return changeTla("withInvariants", settings -> settings.invariants.addAll(identifiers(names)));
   }
 
   /** Returns a design with further temporal properties, like {@link #withInvariants}. */
   public Design withProperties(String... names) {
-    return change(settings -> settings.properties.addAll(identifiers(names)));
+    return changeTla("withProperties", settings -> settings.properties.addAll(identifiers(names)));
   }
 
   /** Returns a design in which a state without a next step is not a violation. */
   public Design withoutDeadlockCheck() {
-    return change(settings -> settings.allowsDeadlock = true);
+    return changeTla("withoutDeadlockCheck", settings -> settings.allowsDeadlock = true);
   }
 
   /** Returns a design that also searches these folders of the class path for modules. */
   public Design withPath(String... folders) {
-    return change(
+    return changeTla(
+        "withPath",
         settings -> Stream.of(folders).map(Design::onClassPath).forEach(settings.path::add));
   }
 
   /** Returns a design that also searches these directories or jars for modules. */
   public Design withPath(Path... directories) {
-    return change(
+    return changeTla(
+        "withPath",
         settings -> Stream.of(directories).map(Path::toString).forEach(settings.path::add));
   }
 
@@ -167,7 +242,7 @@ public final class Design {
    *     bundled mapping or of a resource
    */
   public Design withMapping(String name) {
-    return change(settings -> settings.mapping = name);
+    return changeTla("withMapping", settings -> settings.mapping = name);
   }
 
   /**
@@ -179,7 +254,7 @@ public final class Design {
    */
   public Design withInputFormat(String name) {
     InputFormat format = InputFormat.named(name);
-    return change(settings -> settings.inputFormat = format);
+    return changeTla("withInputFormat", settings -> settings.inputFormat = format);
   }
 
   /**
@@ -193,7 +268,8 @@ public final class Design {
    */
   public Design withHidden(int max, String... actions) {
     require(max >= 0, "the number of hidden steps must not be negative, but is " + max);
-    return change(
+    return changeTla(
+        "withHidden",
         settings -> {
           settings.hiddenMax = OptionalInt.of(max);
           settings.hidden = identifiers(actions);
@@ -204,7 +280,8 @@ public final class Design {
    * Returns a design whose validations do not check invariants and properties, but warn of that.
    */
   public Design withoutInvariantsInLogs() {
-    return change(settings -> settings.checksInvariantsInLogs = false);
+    return changeTla(
+        "withoutInvariantsInLogs", settings -> settings.checksInvariantsInLogs = false);
   }
 
   /**
@@ -213,7 +290,7 @@ public final class Design {
    */
   public Design withEffort(int rounds) {
     require(rounds > 0, "the effort must be positive, but is " + rounds);
-    return change(settings -> settings.effort = OptionalInt.of(rounds));
+    return changeTla("withEffort", settings -> settings.effort = OptionalInt.of(rounds));
   }
 
   /**
@@ -224,7 +301,7 @@ public final class Design {
    */
   public Design withSolver(String... command) {
     require(command.length > 0, "the solver needs a command, such as cvc5");
-    return change(settings -> settings.solver = List.of(command));
+    return changeTla("withSolver", settings -> settings.solver = List.of(command));
   }
 
   /** Returns a design whose checks are inconclusive if they would hold with a warning. */
@@ -279,6 +356,7 @@ public final class Design {
    * an unchanged protocol are checked.
    */
   public Result check() {
+    definition.requireTla("check");
     return Failures.onLargeStack(() -> SpecChecks.check(definition)).mustBeRead();
   }
 
@@ -291,6 +369,7 @@ public final class Design {
    *     or if its solver fails
    */
   public Result prove(String... invariants) {
+    definition.requireTla("prove");
     return Failures.unchecked(
             () -> SpecChecks.prove(definition, identifiers(invariants), Optional.empty()))
         .mustBeRead();
@@ -303,6 +382,7 @@ public final class Design {
    * @param folder the folder in which a module with the proof is created. No file is replaced
    */
   public Result inferProof(Path folder, String... invariants) {
+    definition.requireTla("inferProof");
     return Failures.unchecked(
             () -> SpecChecks.prove(definition, identifiers(invariants), Optional.of(folder)))
         .mustBeRead();
@@ -386,6 +466,7 @@ public final class Design {
   }
 
   private RecordedRun recordedRun(Consumer<LogBuilder> settings) {
+    definition.requireTla("a recorded log");
     require(
         definition.inputFormat() == InputFormat.LOCKSTEP,
         "a recorded log is in Lockstep's own format; record with a design that has no"
@@ -509,6 +590,18 @@ public final class Design {
 
   private Design change(Consumer<DesignSettings> change) {
     return new Design(definition.with(change));
+  }
+
+  private Design changeTla(String method, Consumer<DesignSettings> change) {
+    definition.requireTla(method);
+    return change(change);
+  }
+
+  private Design changeModel(String method, UnaryOperator<JavaModel> change) {
+    require(
+        definition.javaModel().isPresent(),
+        method + " needs a Java class as the spec, from Design.like");
+    return change(settings -> settings.javaModel = settings.javaModel.map(change));
   }
 
   private static String onClassPath(String name) {

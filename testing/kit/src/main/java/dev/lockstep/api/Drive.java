@@ -1,6 +1,7 @@
 package dev.lockstep.api;
 
 import dev.lockstep.calls.internal.CallSpec;
+import dev.lockstep.calls.internal.model.ModelWalk;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.common.internal.text.TextStyle;
@@ -46,6 +47,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -85,6 +87,7 @@ import org.jspecify.annotations.Nullable;
 @CheckReturnValue
 public final class Drive {
   private static final int DEFAULT_WALK_LENGTH = 4_000;
+  private static final int DEFAULT_MODEL_CALLS = 50_000;
   private static final Duration DEFAULT_WALK_TIME = Duration.ofMinutes(5);
 
   private final Definition design;
@@ -148,7 +151,8 @@ public final class Drive {
 
   /**
    * Ends the current step as not applicable unless the condition is true, for example if the
-   * message to deliver does not exist. This is a violation if the spec allows the step.
+   * message to deliver does not exist. This is a violation if the spec allows the step. In a
+   * {@linkplain Design#like model}, it says that the call blocks unless the condition is true.
    */
   public static void assume(boolean condition) {
     if (!condition) {
@@ -219,6 +223,7 @@ public final class Drive {
 
   /** Leaves out an action that the driver cannot cause. The result then has a warning. */
   public Drive unsupported(String action, String reason) {
+    design.requireTla("unsupported");
     return with(settings -> settings.unsupported.put(action, reason));
   }
 
@@ -228,6 +233,7 @@ public final class Drive {
    * name.
    */
   public Drive unobserved(String... variables) {
+    design.requireTla("unobserved");
     List<String> names = List.of(variables);
     return with(settings -> settings.unobserved.addAll(names));
   }
@@ -246,6 +252,7 @@ public final class Drive {
    * wherever it stays enabled. Otherwise it has lost a wake-up, and the result is violated.
    */
   public Drive internal(String... actions) {
+    design.requireTla("internal");
     List<String> names = List.of(actions);
     return with(settings -> settings.declared = settings.declared.withInternal(names));
   }
@@ -263,6 +270,7 @@ public final class Drive {
    * the same position. If it has no such counterpart, the code may choose its value.
    */
   public Drive mayEndAs(String action, String... others) {
+    design.requireTla("mayEndAs");
     Design.require(others.length > 0, "mayEndAs needs an action that " + action + " may end as");
     Map<String, List<String>> endings = Map.of(action, List.of(others));
     return with(settings -> settings.declared = settings.declared.withEndings(endings));
@@ -270,11 +278,13 @@ public final class Drive {
 
   /** Lets the code refuse an action where the spec allows it. A path ends at such a step. */
   public Drive mayRefuse(String action, String reason) {
+    design.requireTla("mayRefuse");
     return with(settings -> settings.mayRefuse.put(action, reason));
   }
 
   /** Lets the code take an action where the spec forbids it. */
   public Drive mayAccept(String action, String reason) {
+    design.requireTla("mayAccept");
     return with(settings -> settings.mayAccept.put(action, reason));
   }
 
@@ -284,11 +294,13 @@ public final class Drive {
    * result.
    */
   public Drive absent(String value) {
+    design.requireTla("absent");
     return with(settings -> settings.absent = Optional.of(value));
   }
 
   /** Continues {@link #run} after a difference, and reports the first one of each action. */
   public Drive keepGoing() {
+    design.requireTla("keepGoing");
     return with(settings -> settings.request.keepGoing(true));
   }
 
@@ -299,6 +311,7 @@ public final class Drive {
 
   /** Keeps walks within the model's {@code CONSTRAINT}, which they ignore by default. */
   public Drive withinBounds() {
+    design.requireTla("withinBounds");
     return with(settings -> settings.withinBounds = true);
   }
 
@@ -306,15 +319,24 @@ public final class Drive {
    * Sets the instant for the spec's time 0. The default is the epoch, as in {@link Calls#clock}.
    */
   public Drive timeOrigin(Instant origin) {
+    design.requireTla("timeOrigin");
     return with(settings -> settings.timeOrigin = origin);
   }
 
   /**
    * Takes every step of the model, which must be finite, and tries the forbidden steps in every
-   * state.
+   * state. If {@linkplain Design#like a Java class} has too many states, it is tested in those
+   * nearest to the start, and then on random walks.
    */
   public Result run() {
-    return execute("drive", settings -> {}).mustBeRead();
+    return execute(
+            "drive",
+            settings -> {},
+            (walk, settings) -> {
+              walk.cover();
+              walkModel(walk, settings);
+            })
+        .mustBeRead();
   }
 
   /**
@@ -336,7 +358,8 @@ public final class Drive {
                       settings.steps,
                       settings.maxLength.orElse(DEFAULT_WALK_LENGTH),
                       settings.withinBounds));
-            });
+            },
+            Drive::walkModel);
     // Any other result is shown by assertHolds.
     if (result.verdict() == Verdict.HOLDS && result.warnings().isEmpty()) {
       System.out.println(result);
@@ -351,7 +374,10 @@ public final class Drive {
    * @throws IllegalArgumentException if a step is malformed
    */
   public Result replay(String... steps) {
-    return execute("replay", settings -> settings.request.plan(new WalkPlan.Script(List.of(steps))))
+    return execute(
+            "replay",
+            settings -> settings.request.plan(new WalkPlan.Script(List.of(steps))),
+            (walk, settings) -> walk.replay(List.of(steps)))
         .mustBeRead();
   }
 
@@ -460,6 +486,9 @@ public final class Drive {
   private CallSpec<?> callSpec(Function<Setup, Class<?>> type) {
     // A plan limits the search for actions without a method, because the model may be infinite.
     Settings settings = settings(all -> all.request.plan(new WalkPlan.Script(List.of())));
+    if (design.javaModel().isPresent()) {
+      return modelDrive(settings).open(type.apply(new Setup(Map.of(), Map.of())));
+    }
     DriveRequest request = request(settings);
     return Failures.unchecked(
         () -> {
@@ -489,22 +518,45 @@ public final class Drive {
     settings.declared = settings.declared.withHidden(Failures.unchecked(design::hiddenActions));
     settings.steps.ifPresent(settings.request::moreSteps);
     settings.maxLength.ifPresent(settings.request::maxLength);
-    Budget budget =
-        new Budget(
-            design.maxStates().orElse(DriveRequest.DEFAULT_MAX_STATES),
-            design.timeLimit().orElse(settings.defaultTimeLimit));
     return settings
         .request
         .seed(settings.seed)
-        .budget(budget)
+        .budget(budget(settings))
         .freedom(Freedom.of(settings.mayRefuse, settings.mayAccept))
         .declare(settings.declared)
         .strict(design.strict())
         .build();
   }
 
-  private Result execute(String verb, Consumer<Settings> plan) {
+  private Budget budget(Settings settings) {
+    return new Budget(
+        design.maxStates().orElse(DriveRequest.DEFAULT_MAX_STATES),
+        design.timeLimit().orElse(settings.defaultTimeLimit));
+  }
+
+  private ModelDrive modelDrive(Settings settings) {
+    Setup empty = new Setup(Map.of(), Map.of());
+    return new ModelDrive(design, () -> factory.apply(empty), settings.seed, settings.stepTimeout);
+  }
+
+  private static void walkModel(ModelWalk walk, Settings settings) {
+    walk.walk(
+        settings.seed,
+        settings.steps.orElse(DEFAULT_MODEL_CALLS),
+        settings.maxLength.orElse(DEFAULT_WALK_LENGTH));
+  }
+
+  /** Runs a test, with one plan for a TLA+ spec and one for a Java class. */
+  private Result execute(
+      String verb, Consumer<Settings> plan, BiConsumer<ModelWalk, Settings> planForModel) {
     Settings settings = settings(plan);
+    if (design.javaModel().isPresent()) {
+      return modelDrive(settings)
+          .run(
+              walk -> planForModel.accept(walk, settings),
+              budget(settings),
+              settings.onSeparateThread);
+    }
     DriveRequest request = request(settings);
     return Failures.unchecked(
         () -> {

@@ -1,5 +1,6 @@
 package dev.lockstep.design.internal;
 
+import dev.lockstep.calls.internal.model.JavaModel;
 import dev.lockstep.catalog.internal.Catalog;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.catalog.internal.Protocol;
@@ -103,6 +104,20 @@ public final class Definition {
   /** Returns the name of the module or the protocol. */
   public String title() {
     return spec.replaceAll("^.*[:/\\\\]|\\.tla$", "");
+  }
+
+  public Optional<JavaModel> javaModel() {
+    return settings.javaModel;
+  }
+
+  /** Rejects a Java class as the spec. The argument names what the user has asked for. */
+  public void requireTla(String use) {
+    if (settings.javaModel.isPresent()) {
+      throw new IllegalArgumentException(
+          use
+              + " needs a TLA+ spec, from Design.of. A Java class as the spec works with walk,"
+              + " drive, race and the clients of a test bed");
+    }
   }
 
   public Strictness strict() {
@@ -270,6 +285,7 @@ public final class Definition {
 
   /** Returns the spec as its files configure it. */
   private SpecSource base(boolean needsConfig) throws SpecException, IOException {
+    requireTla("this check");
     if (files.isPresent()) {
       return files.get().model(model());
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.design.internal;
 
+import dev.lockstep.calls.internal.model.JavaModel;
 import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.driver.internal.DeclaredExceptions;
 import dev.lockstep.logcheck.internal.InputFormat;
@@ -22,6 +23,9 @@ public final class DesignSettings {
 
   /** The name of the mapping; empty for none. */
   public String mapping = "";
+
+  /** The Java class that stands for the spec, if there is no module. */
+  public Optional<JavaModel> javaModel = Optional.empty();
 
   public InputFormat inputFormat = InputFormat.LOCKSTEP;
   public final List<String> path = new ArrayList<>();
@@ -48,6 +52,7 @@ public final class DesignSettings {
     DesignSettings copy = new DesignSettings();
     copy.config = config;
     copy.mapping = mapping;
+    copy.javaModel = javaModel;
     copy.inputFormat = inputFormat;
     copy.path.addAll(path);
     copy.constants.putAll(constants);

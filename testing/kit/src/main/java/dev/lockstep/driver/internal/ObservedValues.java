@@ -269,7 +269,8 @@ public final class ObservedValues {
         : TlaValue.sequence(elements);
   }
 
-  static boolean promisesOrder(Collection<?> items) {
+  /** Returns whether a collection says that its elements have an order. */
+  public static boolean promisesOrder(Collection<?> items) {
     return items instanceof SequencedCollection
         || items instanceof EnumSet
         || items instanceof CopyOnWriteArraySet
@@ -323,7 +324,8 @@ public final class ObservedValues {
     return TlaValue.function(mappings);
   }
 
-  static List<Method> accessors(Record record) {
+  /** Returns the accessors of a record's components. */
+  public static List<Method> accessors(Record record) {
     return RECORDS.get(record.getClass()).accessors();
   }
 

@@ -5,6 +5,7 @@ import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -103,6 +104,18 @@ public final class ParameterValues {
       bind(raw.getGenericSuperclass());
       Stream.of(raw.getGenericInterfaces()).forEach(this::bind);
     }
+  }
+
+  /** Returns the class of a type. A type variable without an argument stands for its bound. */
+  public Class<?> erasure(Type type) {
+    return switch (type) {
+      case ParameterizedType generic -> (Class<?>) generic.getRawType();
+      case GenericArrayType array -> erasure(array.getGenericComponentType()).arrayType();
+      case WildcardType wildcard -> erasure(wildcard.getUpperBounds()[0]);
+      case TypeVariable<?> variable ->
+          erasure(typeArguments.getOrDefault(variable, variable.getBounds()[0]));
+      default -> (Class<?>) type;
+    };
   }
 
   /**

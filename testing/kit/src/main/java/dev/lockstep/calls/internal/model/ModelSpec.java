@@ -1,0 +1,343 @@
+package dev.lockstep.calls.internal.model;
+
+import dev.lockstep.calls.internal.CallSpec;
+import dev.lockstep.calls.internal.Caller;
+import dev.lockstep.calls.internal.Outcome;
+import dev.lockstep.calls.internal.model.MethodPairs.Declaration;
+import dev.lockstep.calls.internal.model.ModelCalls.Operation;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.driver.internal.AdapterException;
+import dev.lockstep.driver.internal.CodeThread;
+import dev.lockstep.driver.internal.FutureResults;
+import dev.lockstep.driver.internal.StepScript;
+import dev.lockstep.driver.internal.StepTimeoutException;
+import dev.lockstep.tlc.internal.spec.ActionCall;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The spec that a plain Java class stands for. The model is never copied: a state is known by the
+ * calls that lead to it, and these are repeated on a new instance when necessary. Each step is
+ * computed once, on two instances, whose results must agree. This class is not thread-safe.
+ */
+public final class ModelSpec implements CallSpec<ModelSpec.State> {
+  private static final long POLL_INTERVAL_NANOS = 20_000;
+
+  /** The number of consecutive polls that must find the thread of a blocking call parked. */
+  private static final int QUIET_POLLS = 3;
+
+  /** A state of the model. States are compared by identity. */
+  public static final class State {
+    private final Map<ActionCall, List<Step<State>>> steps = new HashMap<>(4);
+    private @Nullable Arrival arrival;
+
+    private State() {}
+
+    private int depth() {
+      return arrival == null ? 0 : arrival.depth;
+    }
+  }
+
+  /** The last step of the shortest known path to a state. */
+  private record Arrival(State source, ActionCall call, Outcome outcome, int depth) {}
+
+  private final Supplier<?> factory;
+  private final String name;
+  private final ModelCalls calls;
+  private final List<ActionCall> allCalls;
+  private final MethodCaller caller;
+  private final Duration timeout;
+  private final CodeThread thread = CodeThread.ofCaller();
+  private final StateFingerprints fingerprints = new StateFingerprints();
+  private final Map<String, State> known = new HashMap<>();
+  private final State start = new State();
+
+  /** The methods that have returned in some state, and for the others what they did instead. */
+  private final Set<String> returned = new HashSet<>();
+
+  private final Map<String, Outcome> failed = new HashMap<>();
+
+  /** The two instances of the model, and their state if it is known. */
+  private List<Object> instances = List.of();
+
+  private @Nullable State current;
+
+  /**
+   * Binds the class of a driver to a model.
+   *
+   * @param factory creates the instances of the model
+   * @param annotations returns what the annotation of a driver's method declares
+   * @param seed selects the values of arbitraries
+   * @param timeout the time that a call of the model may take
+   * @throws IllegalArgumentException if the driver does not fit the model
+   */
+  public ModelSpec(
+      JavaModel model,
+      Supplier<?> factory,
+      Class<?> driver,
+      Function<Method, Optional<Declaration>> annotations,
+      long seed,
+      Duration timeout) {
+    this.factory = factory;
+    this.timeout = timeout;
+    try {
+      restart();
+      Class<?> type = instances.getFirst().getClass();
+      this.name = JavaModel.nameOf(type);
+      this.calls =
+          new ModelCalls(
+              model, new MethodPairs(driver, type, annotations).select(model.methods()), seed);
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+    this.allCalls = calls.operations().stream().flatMap(each -> each.calls().stream()).toList();
+    this.caller = calls.callerOfModel();
+    fingerprint().ifPresent(fingerprint -> known.put(fingerprint, start));
+  }
+
+  List<Operation> operations() {
+    return calls.operations();
+  }
+
+  Operation operation(ActionCall call) {
+    return calls.operation(call);
+  }
+
+  @Override
+  public List<State> initialStates() {
+    return List.of(start);
+  }
+
+  @Override
+  public List<ActionCall> calls(State state) {
+    return allCalls;
+  }
+
+  @Override
+  public List<Step<State>> steps(State state, ActionCall call) {
+    List<Step<State>> steps = state.steps.get(call);
+    if (steps == null) {
+      Operation operation = calls.operation(call);
+      steps = withinTimeout(state, call, operation);
+      state.steps.put(call, steps);
+      Outcome outcome = steps.isEmpty() ? Outcome.BLOCKED : steps.getFirst().outcome();
+      if (outcome instanceof Outcome.Returned) {
+        returned.add(operation.signature());
+      } else {
+        failed.putIfAbsent(operation.signature(), outcome);
+      }
+    }
+    return steps;
+  }
+
+  private List<Step<State>> withinTimeout(State state, ActionCall call, Operation operation) {
+    Supplier<String> late =
+        () ->
+            ("the model %s did not return from %s. If this call may wait, declare that with"
+                    + " withBlocking(\"%s\")")
+                .formatted(name, describe(state, call), operation.signature());
+    try {
+      return thread.call(() -> compute(state, call, operation.blocks()), timeout, late);
+    } catch (StepTimeoutException e) {
+      throw new IllegalArgumentException(late.get(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the test's thread was interrupted", e);
+    } catch (ExecutionException e) {
+      throw switch (Objects.requireNonNull(e.getCause())) {
+        case OutOfMemoryError exhausted -> throw exhausted;
+        case IllegalArgumentException mistake -> mistake;
+        case AdapterException misfit -> new IllegalArgumentException(misfit.getMessage(), misfit);
+        case Throwable error ->
+            new IllegalArgumentException(
+                "the model %s failed at %s: %s".formatted(name, describe(state, call), error),
+                error);
+      };
+    }
+  }
+
+  private List<Step<State>> compute(State state, ActionCall call, boolean mayBlock)
+      throws Exception {
+    moveTo(state);
+    current = null;
+    Object model = instances.getFirst();
+    Outcome outcome = mayBlock ? outcomeUnlessParked(model, call) : outcome(model, call);
+    if (outcome instanceof Outcome.Refused || outcome instanceof Outcome.Blocked) {
+      // The call may have changed the model before it stopped, so the instances are given up.
+      return List.of();
+    }
+    repeat(instances.getLast(), state, call, outcome);
+    State target =
+        fingerprint()
+            .map(text -> known.computeIfAbsent(text, added -> new State()))
+            .orElseGet(State::new);
+    if (target != start && (target.arrival == null || state.depth() + 1 < target.depth())) {
+      target.arrival = new Arrival(state, call, outcome, state.depth() + 1);
+    }
+    current = target;
+    return List.of(new Step<>(outcome, target));
+  }
+
+  private Optional<String> fingerprint() {
+    return fingerprints.of(instances.getFirst(), instances.getLast());
+  }
+
+  private void moveTo(State state) throws InterruptedException {
+    List<Arrival> path = path(current, state);
+    if (state != current && (path.isEmpty() || path.getFirst().source != current)) {
+      restart();
+    }
+    current = null;
+    for (Arrival step : path) {
+      for (Object instance : instances) {
+        repeat(instance, step.source, step.call, step.outcome);
+      }
+    }
+  }
+
+  /** Returns the steps to a state, from {@code from} if that is on the way, or from the start. */
+  private static List<Arrival> path(@Nullable State from, State to) {
+    List<Arrival> path = new ArrayList<>();
+    for (State at = to; at != from && at.arrival != null; at = at.arrival.source) {
+      path.add(at.arrival);
+    }
+    return path.reversed();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Two equal instances are right.
+  private void restart() {
+    closeInstances();
+    Object first = factory.get();
+    Object second = factory.get();
+    if (first == null || first == second) {
+      throw new IllegalArgumentException("the factory of the model must return a new object");
+    }
+    instances = List.of(first, second);
+    current = start;
+  }
+
+  private void repeat(Object model, State state, ActionCall call, Outcome expected)
+      throws InterruptedException {
+    Outcome outcome = outcome(model, call);
+    if (!outcome.equals(expected)) {
+      throw new IllegalArgumentException(
+          ("the model %s is not deterministic: %s gave %s on one instance, and %s on another. Its"
+                  + " results must depend only on the calls of the same instance")
+              .formatted(name, describe(state, call), expected, outcome));
+    }
+  }
+
+  private Outcome outcome(Object model, ActionCall call) throws InterruptedException {
+    try {
+      return caller.call(model, call);
+    } catch (AdapterException | InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      return Outcome.threw(e);
+    }
+  }
+
+  /** Makes a call on its own thread. No other thread uses the model, so a wait would never end. */
+  private Outcome outcomeUnlessParked(Object model, ActionCall call) throws Exception {
+    FutureTask<Outcome> task = new FutureTask<>(() -> outcome(model, call));
+    Thread runner = Thread.startVirtualThread(task);
+    try {
+      for (int quiet = 0; !task.isDone(); LockSupport.parkNanos(POLL_INTERVAL_NANOS)) {
+        quiet = runner.getState() == Thread.State.WAITING ? quiet + 1 : 0;
+        if (quiet == QUIET_POLLS) {
+          return Outcome.BLOCKED;
+        } else if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+      }
+      return Objects.requireNonNull((Outcome) FutureResults.await(task));
+    } finally {
+      runner.interrupt();
+    }
+  }
+
+  private static String describe(State state, ActionCall call) {
+    List<ActionCall> before = path(null, state).stream().map(Arrival::call).toList();
+    return call + (before.isEmpty() ? "" : " after " + new StepScript(0, before).toJava());
+  }
+
+  @Override
+  public Caller caller(State initial) {
+    return calls.callerOfCode();
+  }
+
+  @Override
+  public boolean isQuery(ActionCall call) {
+    return calls.operation(call).declared().isQuery();
+  }
+
+  @Override
+  public boolean blocks(ActionCall call) {
+    return true;
+  }
+
+  @Override
+  public boolean onlyIfEnabled(ActionCall call) {
+    return calls.operation(call).declared().onlyIfAllowed();
+  }
+
+  /** Returns a warning for each method that has been called, but has never returned. */
+  @Override
+  public List<Diagnostic> warnings() {
+    return operations().stream()
+        .map(Operation::signature)
+        .filter(method -> failed.containsKey(method) && !returned.contains(method))
+        .map(
+            method ->
+                ResultCode.UNTAKEN_ACTION.with(
+                    "the model's %s never returned, but %s; check its arguments"
+                        .formatted(method, failed.get(method))))
+        .toList();
+  }
+
+  @Override
+  public Set<String> modelValues() {
+    return Set.of(JavaValues.NULL);
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+    closeInstances();
+  }
+
+  private void closeInstances() {
+    List<Object> old = instances;
+    instances = List.of();
+    current = null;
+    old.forEach(ModelSpec::close);
+  }
+
+  /** Closes an instance of a model or a driver that is no longer needed, if it can be closed. */
+  public static void close(Object instance) {
+    try {
+      if (instance instanceof AutoCloseable resource) {
+        resource.close();
+      }
+    } catch (Exception e) {
+      throw new IllegalArgumentException(
+          "closing %s threw %s".formatted(JavaModel.nameOf(instance.getClass()), e), e);
+    }
+  }
+}
