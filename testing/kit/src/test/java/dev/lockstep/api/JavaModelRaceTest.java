@@ -1,0 +1,94 @@
+package dev.lockstep.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.Serializable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests code against a Java class as the spec, with several threads. */
+@Tag("ci")
+final class JavaModelRaceTest {
+  private static Result race(Design design, Drive.Factory drivers) {
+    return design.driver(drivers).schedules(1_000).race();
+  }
+
+  static class Counter {
+    private final AtomicInteger count = new AtomicInteger();
+
+    int next() {
+      int value = count.get() + 1;
+      count.set(value);
+      return value;
+    }
+  }
+
+  @Test
+  void a_class_is_its_own_model() {
+    Result result = race(Design.likeItself(), Counter::new);
+
+    result.assertViolated();
+    assertThat(result.toString()).contains("next || next");
+  }
+
+  static final class Key implements Serializable {}
+
+  static class LockedQueue {
+    private final List<Key> keys = new ArrayList<>();
+
+    synchronized void add(Key key) {
+      keys.add(key);
+    }
+
+    synchronized Key remove() {
+      return keys.removeFirst();
+    }
+  }
+
+  @Test
+  void exceptions_and_arguments_of_any_serializable_class_work_in_threads() {
+    Design queue =
+        Design.like(ArrayDeque::new).withArguments(Key.class, List.of(new Key(), new Key()));
+
+    race(queue, LockedQueue::new).assertHolds();
+  }
+
+  /** A buffer for one element whose take wakes no waiting producer. */
+  static class Slot {
+    private Integer item;
+
+    synchronized void put(int value) throws InterruptedException {
+      while (item != null) {
+        wait();
+      }
+      item = value;
+      notify();
+    }
+
+    synchronized int take() throws InterruptedException {
+      while (item == null) {
+        wait();
+      }
+      int taken = item;
+      item = null;
+      return taken;
+    }
+  }
+
+  @Test
+  void a_call_may_stay_blocked_only_where_the_model_blocks() {
+    Design queue =
+        Design.like(() -> new ArrayBlockingQueue<>(1), "put", "take").withBlocking("put", "take");
+    Result lostWakeUp = race(queue, Slot::new);
+
+    race(queue, () -> new LinkedBlockingQueue<>(1)).assertHolds();
+    lostWakeUp.assertViolated();
+    assertThat(lostWakeUp.toString()).contains("blocked");
+  }
+}
