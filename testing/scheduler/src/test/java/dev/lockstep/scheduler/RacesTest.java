@@ -126,7 +126,6 @@ class RacesTest {
   @Tag("ci")
   @ParameterizedTest
   @CsvSource({
-    "plainFlag, ready",
     "racyImmutableHolder, holder",
     "sleepThenRead, ArrayList",
     "pollSize, ArrayList",
@@ -141,6 +140,15 @@ class RacesTest {
         .isNotEmpty()
         .doesNotHaveDuplicates()
         .allMatch(warning -> warning.startsWith("data race on " + cause + " between RacesTest"));
+  }
+
+  @Tag("ci")
+  @Test
+  void data_behind_a_plain_flag_may_be_stale_and_the_warning_names_the_flag_alone() {
+    Finding found = explore("plainFlag", 40);
+
+    assertThat(found.text()).startsWith("violated").contains("reads data, and sees a stale value");
+    assertThat(found.warnings()).singleElement().asString().startsWith("data race on ready");
   }
 
   @Tag("ci")

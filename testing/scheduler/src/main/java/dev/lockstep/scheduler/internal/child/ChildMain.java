@@ -60,6 +60,7 @@ public final class ChildMain {
   private @Nullable ProcessLoaders processLoaders;
   private @Nullable JdkState jdkState;
   private boolean fineGrained;
+  private boolean staleReads;
   private boolean resettable;
   private volatile boolean running;
 
@@ -115,11 +116,13 @@ public final class ChildMain {
     boolean fresh =
         options.reuse() == Reuse.NOTHING
             || options.fineGrained() != fineGrained
+            || options.staleReads() != staleReads
             || (options.reuse() == Reuse.CODE) != resettable;
     resettable = options.reuse() == Reuse.CODE;
     fineGrained = options.fineGrained();
+    staleReads = options.staleReads();
     ClassLoader classes =
-        fresh || loader == null ? program.newLoader(fineGrained, resettable) : loader;
+        fresh || loader == null ? program.newLoader(fineGrained, staleReads, resettable) : loader;
     if (resettable) {
       StaticState.reset(classes);
     }

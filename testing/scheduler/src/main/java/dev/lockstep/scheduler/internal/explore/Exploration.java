@@ -6,23 +6,27 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.scheduler.internal.explore.Finding.End;
+import dev.lockstep.scheduler.internal.explore.SwapSearch.Trial;
 import dev.lockstep.scheduler.internal.run.Delay;
 import dev.lockstep.scheduler.internal.run.RunOptions;
 import dev.lockstep.scheduler.internal.run.RunOptions.Reuse;
 import dev.lockstep.scheduler.internal.run.RunResult;
 import dev.lockstep.scheduler.internal.run.RunResult.Ending;
 import dev.lockstep.scheduler.internal.run.Survey;
+import dev.lockstep.scheduler.internal.run.Trace;
 import dev.lockstep.scheduler.internal.run.UnreadException.Summary;
 import dev.lockstep.scheduler.internal.run.UnreadException.Victim;
 import dev.lockstep.tlc.Verdict;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * initialisers run again in each schedule, since equal steps do not prove equal state. If that is
  * not enough, each gets fresh classes. A violation is reported only if it recurs with fresh
  * classes, and without a clock that has sped up.
+ *
+ * <p>If all schedules hold, those that had a data race run once more, with stale reads.
  */
 public final class Exploration {
   private static final int MAX_BATCH = 256;
@@ -54,6 +60,7 @@ public final class Exploration {
   private static final int MAX_REMEMBERED_BYTES = 16 << 20;
   private static final int MAX_SHRINKING_RUNS = 1_000;
   private static final int MAX_SHRINKING_STEPS = 5_000_000;
+  private static final int MAX_SWAPS = 200;
 
   /**
    * A schedule that exceeds the limit of steps hangs if it also lasts this long, while another
@@ -70,6 +77,10 @@ public final class Exploration {
   private final List<Finding> doubtful = new ArrayList<>();
   private final Map<String, String> races = new LinkedHashMap<>();
   private final List<Sighting> sightings = new ArrayList<>();
+
+  /** The schedules that have held despite a data race. */
+  private final List<RunOptions> racy = new ArrayList<>();
+
   private int aborted;
   private @Nullable Plan plan;
 
@@ -155,26 +166,24 @@ public final class Exploration {
     Optional<Finding> failure = accept(first, fresh);
     int done = 1;
     while (done < schedules && failure.isEmpty() && hasTimeLeft()) {
-      List<RunOptions> batch =
-          IntStream.range(done, done + batchSize(done, schedules))
-              .mapToObj(this::schedule)
-              .toList();
-      List<RunResult> results = runAll(batch);
-      int passed = 0;
-      while (passed < results.size() && verdict(results.get(passed)) == Verdict.HOLDS) {
-        passed++;
-      }
-      if (passed == results.size() && reuse != Reuse.NOTHING && leftStateBehind(batch, results)) {
-        reuseLess();
-        continue;
-      }
-      // The runs after a failure are repeated if the search goes on.
-      int used = Math.min(passed + 1, results.size());
-      sharedRuns.subList(sharedRuns.size() - results.size() + used, sharedRuns.size()).clear();
-      for (int i = 0; i < used && failure.isEmpty(); i++) {
-        failure = accept(batch.get(i), results.get(i));
-      }
-      done += used;
+      Batch batch =
+          runBatch(
+              IntStream.range(done, done + batchSize(done, schedules))
+                  .mapToObj(this::schedule)
+                  .toList());
+      failure = batch.failure();
+      done += batch.done();
+    }
+    // A failure is easier to understand without stale reads, so these come last.
+    int repeated = 0;
+    while (repeated < racy.size() && failure.isEmpty() && hasTimeLeft()) {
+      Batch batch =
+          runBatch(
+              racy.subList(repeated, repeated + batchSize(repeated, racy.size())).stream()
+                  .map(options -> options.withStaleReads().withReuse(reuse))
+                  .toList());
+      failure = batch.failure();
+      repeated += batch.done();
     }
     if (failure.isPresent() && failure.get().verdict() == Verdict.VIOLATED) {
       return failure.get();
@@ -188,6 +197,7 @@ public final class Exploration {
             + (aborted > 0 ? " that ran to the end" : "")
             + (done < schedules ? " of " + schedules + ", when the time ran out" : "")
             + (aborted > 0 ? ", while " + aborted + " more were aborted" : "")
+            + (repeated > 0 ? ", and in " + repeated + " of them with stale reads" : "")
             + (reuse == Reuse.NOTHING && !isLong
                 ? ", with fresh classes for each because runs leave state behind"
                 : "");
@@ -196,6 +206,29 @@ public final class Exploration {
         scope,
         first,
         done < schedules ? End.OUT_OF_TIME : End.ALL_SCHEDULES);
+  }
+
+  /** The number of schedules that are done with, and the finding that ends the search. */
+  private record Batch(int done, Optional<Finding> failure) {}
+
+  private Batch runBatch(List<RunOptions> batch) {
+    List<RunResult> results = runAll(batch);
+    int passed = 0;
+    while (passed < results.size() && verdict(results.get(passed)) == Verdict.HOLDS) {
+      passed++;
+    }
+    if (passed == results.size() && reuse != Reuse.NOTHING && leftStateBehind(batch, results)) {
+      reuseLess();
+      return new Batch(0, Optional.empty());
+    }
+    // The runs after a failure are repeated if the search goes on.
+    int used = Math.min(passed + 1, results.size());
+    sharedRuns.subList(sharedRuns.size() - results.size() + used, sharedRuns.size()).clear();
+    Optional<Finding> failure = Optional.empty();
+    for (int i = 0; i < used && failure.isEmpty(); i++) {
+      failure = accept(batch.get(i), results.get(i));
+    }
+    return new Batch(used, failure);
   }
 
   private boolean hasTimeLeft() {
@@ -208,7 +241,7 @@ public final class Exploration {
     // The time of an ordinary test may run out after any schedule.
     return reuse == Reuse.NOTHING || subject.isOrdinaryTest()
         ? 1
-        : Math.min(Math.min(done, MAX_BATCH), end - done);
+        : Math.min(Math.clamp(done, 1, MAX_BATCH), end - done);
   }
 
   /** Checks that resetting the static fields gives the same run as fresh classes. */
@@ -245,8 +278,11 @@ public final class Exploration {
     if (verdict(result) != Verdict.HOLDS) {
       finding = examine(options, result);
     } else if (isAborted(result)) {
-      aborted++;
+      aborted += options.staleReads() ? 0 : 1;
     } else {
+      if (mayReadStaleValue(options, result)) {
+        racy.add(options.withTrace(false).withSurvey(false));
+      }
       finding = examineExceptions(options, result);
     }
     if (finding.isEmpty() || finding.get().verdict() == Verdict.VIOLATED) {
@@ -257,6 +293,18 @@ public final class Exploration {
     return result.ending() == Ending.ESCAPED || held == null || doubtful.size() == MAX_DOUBTFUL
         ? finding
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether to repeat a schedule with stale reads. A repetition counts as hung at the limit
+   * of steps, so the schedule itself must stay well below it.
+   */
+  private boolean mayReadStaleValue(RunOptions options, RunResult result) {
+    return !result.races().isEmpty()
+        && !options.staleReads()
+        && !options.ordinaryTest()
+        && !isSurveyOnly
+        && result.steps() < Math.min(maxSteps, LONG_RUN_STEPS) / 2;
   }
 
   /**
@@ -384,6 +432,16 @@ public final class Exploration {
     if (result.ending() == Ending.ESCAPED) {
       return inconclusive(options, ResultCode.UNCONTROLLED_OPERATION, "", result);
     }
+    if (options.staleReads() && result.steps() > maxSteps) {
+      // The run hangs, so it is shown and shrunk with fewer steps.
+      for (long limit = 2 * FIRST_SLICE_STEPS; limit < maxSteps / 2; limit *= 4) {
+        RunOptions brief = options.withMaxSteps(limit).withFastForward(false);
+        RunResult hung = runOne(brief);
+        if (hung.ending() == result.ending()) {
+          return examine(brief, hung);
+        }
+      }
+    }
     List<RunOptions> earlier = List.copyOf(sharedRuns);
     RunOptions alone = options.withReuse(Reuse.NOTHING).withTrace(true);
     RunResult replay = runOne(alone);
@@ -447,7 +505,7 @@ public final class Exploration {
           replay);
     }
     boolean shrinks = !isSurveyOnly && replay.trace().isComplete();
-    return Optional.of(shrinks ? shrink(alone, replay) : violated(alone, replay));
+    return Optional.of(shrinks ? shrink(alone, replay) : violated(alone, replay, new BitSet()));
   }
 
   private Optional<Finding> examineLongRun(RunOptions options, RunResult cutOff) {
@@ -540,7 +598,7 @@ public final class Exploration {
             .withReuse(reuse)
             .withTrace(false)
             .withSurvey(false)
-            .withMaxSteps(Math.min(maxSteps, 10L * failed.trace().size() + 10_000));
+            .withMaxSteps(Math.min(options.maxSteps(), 10L * failed.trace().size() + 10_000));
     long[] all = failed.trace().switches();
     boolean needsDelay =
         options.delay() != null
@@ -555,7 +613,39 @@ public final class Exploration {
                     && failsAlike(failed, runOne(trial.withDelay(delay).withSwitches(fewer))));
     RunOptions shrunk = options.withDelay(delay).withSwitches(switches);
     RunResult result = runOne(shrunk);
-    return failsAlike(failed, result) ? violated(shrunk, result) : violated(options, failed);
+    return failsAlike(failed, result)
+        ? violated(shrunk, result, swappedSteps(trial.withDelay(delay), result, maxRuns))
+        : violated(options, failed, swappedSteps(trial, failed, maxRuns));
+  }
+
+  /** Returns two steps whose swap makes a failure go away, or none. */
+  private BitSet swappedSteps(RunOptions options, RunResult failed, int maxRuns) {
+    // These failures name their two steps, which race in either order.
+    if (failed.ending() == Ending.DATA_RACE || options.staleReads()) {
+      return new BitSet();
+    }
+    var runs = new AtomicInteger();
+    // A late thread would not keep to its turns, but some failures need the time that it loses.
+    for (RunOptions base : List.of(options.withDelay(null), options)) {
+      var search =
+          new SwapSearch(
+              failed,
+              turns -> {
+                if (runs.incrementAndGet() > Math.min(maxRuns, MAX_SWAPS) || !hasTimeLeft()) {
+                  return Trial.NOT_RUN;
+                }
+                RunResult result = runOne(base.withTrace(true).withTurns(turns));
+                return verdict(result) == Verdict.HOLDS && !isAborted(result)
+                    ? new Trial(Verdict.HOLDS, result.trace())
+                    : failsAlike(failed, result)
+                        ? new Trial(Verdict.VIOLATED, Trace.EMPTY)
+                        : Trial.NOT_RUN;
+              });
+      if (search.repeatsFailure()) {
+        return search.find();
+      }
+    }
+    return new BitSet();
   }
 
   private boolean failsAlike(RunResult failed, RunResult other) {
@@ -569,7 +659,7 @@ public final class Exploration {
     result.races().forEach(text -> races.putIfAbsent(text.split("\n", 2)[0], text));
   }
 
-  private Finding violated(RunOptions options, RunResult result) {
+  private Finding violated(RunOptions options, RunResult result, BitSet swapped) {
     // The races of other schedules would distract, and the seed would not repeat them.
     races.clear();
     addRaces(result);
@@ -580,9 +670,9 @@ public final class Exploration {
             + "\n\n"
             + explain(result)
             + "\n\n"
-            + (result.lateness().isEmpty() ? "" : result.lateness() + "\n")
+            + (result.remarks().isEmpty() ? "" : result.remarks() + "\n")
             + (options.switches() == null ? "The interleaving:" : "The interleaving, shrunk:")
-            + Interleaving.format(result.trace())
+            + Interleaving.format(result.trace(), swapped)
             + printed(result),
         options,
         End.FAILED_SCHEDULE);

@@ -25,13 +25,14 @@ final class Interleaving {
   private static final String MARK = "  > ";
 
   private final Trace trace;
+  private final String legend;
   private final BitSet marked = new BitSet();
   private final BitSet construction = new BitSet();
 
   /** The locations that several threads use, and that one may change outside of a constructor. */
   private final Set<Long> shared = new HashSet<>();
 
-  private Interleaving(Trace trace) {
+  private Interleaving(Trace trace, BitSet swapped) {
     this.trace = trace;
     Map<Long, String> firstUsers = new HashMap<>();
     Set<Long> written = new HashSet<>();
@@ -61,16 +62,21 @@ final class Interleaving {
       }
     }
     shared.retainAll(written);
-    if (marked.isEmpty()) {
-      markLikelyConflict();
-    }
+    legend =
+        swapped.isEmpty()
+            ? "The two steps with > conflict."
+            : "Swapping the two steps with > makes the failure go away.";
+    marked.or(swapped);
   }
 
-  /** Returns the rows, each of which follows a line break. */
-  static String format(Trace trace) {
+  /**
+   * Returns the rows, each of which follows a line break. They mark the two steps whose race has
+   * ended the run, or the two whose swap makes the run hold.
+   */
+  static String format(Trace trace, BitSet swapped) {
     return trace.size() == 0
         ? " no steps"
-        : (trace.isComplete() ? "" : " only its end") + new Interleaving(trace).format();
+        : (trace.isComplete() ? "" : " only its end") + new Interleaving(trace, swapped).format();
   }
 
   private String format() {
@@ -101,9 +107,7 @@ final class Interleaving {
       }
     }
     addOmission(shown, omitted);
-    return "\n"
-        + String.join("\n", shown.reversed())
-        + (marked.isEmpty() ? "" : "\n\nThe two steps with > conflict.");
+    return "\n" + String.join("\n", shown.reversed()) + (marked.isEmpty() ? "" : "\n\n" + legend);
   }
 
   private static void addOmission(List<String> rows, int turns) {
@@ -124,6 +128,9 @@ final class Interleaving {
     int previous = -1;
     for (int step = from; step < to; step++) {
       String place = trace.place(step);
+      if (folded > 0 && step < to - 1 && trace.action(step).equals("waits")) {
+        continue;
+      }
       if (!place.isEmpty() && !marked.get(step)) {
         if (!matters(step)) {
           continue;
@@ -168,48 +175,5 @@ final class Interleaving {
     return step == trace.size() - 1
         || !detail.isData()
         || (shared.contains(detail.location()) && !construction.get(step));
-  }
-
-  /**
-   * Marks the first step that meets what another thread has done while its own thread was
-   * preempted. If there is none, it marks the last two conflicting steps. Locks and threads count
-   * only if there is no other conflict.
-   */
-  private void markLikelyConflict() {
-    Map<Long, Integer> writes = new HashMap<>();
-    Map<Long, Integer> uses = new HashMap<>();
-    Map<String, Integer> sharedSteps = new HashMap<>();
-    int bestRank = -1;
-    for (int step = 0; step < trace.size(); step++) {
-      Detail detail = trace.detail(step);
-      String thread = trace.thread(step);
-      if (trace.action(step).equals("waits")) {
-        sharedSteps.remove(thread);
-      }
-      if (!shared.contains(detail.location()) || construction.get(step)) {
-        continue;
-      }
-      boolean isControl = trace.action(step).matches("synchronizes|calls \\w*(Thread|Lock)\\..*");
-      Integer rival = (detail.mayWrite() ? uses : writes).get(detail.location());
-      if (rival != null && !trace.thread(rival).equals(thread)) {
-        boolean wasOvertaken = sharedSteps.getOrDefault(thread, step) < rival;
-        boolean involvesMain =
-            thread.equals(trace.thread(0)) || trace.thread(rival).equals(trace.thread(0));
-        int rank = isControl ? 0 : wasOvertaken ? 3 : involvesMain ? 1 : 2;
-        if (rank > bestRank || (rank == bestRank && rank < 3)) {
-          bestRank = rank;
-          marked.clear();
-          marked.set(rival);
-          marked.set(step);
-        }
-      }
-      uses.put(detail.location(), step);
-      if (detail.mayWrite()) {
-        writes.put(detail.location(), step);
-      }
-      if (!isControl) {
-        sharedSteps.putIfAbsent(thread, step);
-      }
-    }
   }
 }

@@ -56,7 +56,8 @@ final class OtherLoaders implements ClassFileTransformer {
       return rewritten.computeIfAbsent(
           new Key(ByteBuffer.wrap(bytes), fineGrained.getAsBoolean()),
           key ->
-              ProgramRewriter.rewrite(bytes, new ClassHierarchy(loader), true, key.fineGrained()));
+              ProgramRewriter.rewrite(
+                  bytes, new ClassHierarchy(loader), true, key.fineGrained(), false));
     } catch (RuntimeException e) {
       // The JVM would ignore the exception.
       Scheduler.reportEscape(ProgramClasses.failure(name, e));

@@ -36,6 +36,8 @@ public final class RunOptions implements Serializable, Cloneable {
   private long maxNanos = Long.MAX_VALUE;
   private long maxSteps = Long.MAX_VALUE;
   private long @Nullable [] switches;
+  private long @Nullable [] turns;
+  private boolean staleReads;
 
   private RunOptions(long seed, boolean fineGrained) {
     this.seed = seed;
@@ -163,6 +165,34 @@ public final class RunOptions implements Serializable, Cloneable {
     RunOptions copy = copy();
     copy.switches = switches.clone();
     return copy;
+  }
+
+  /**
+   * Replaces the order of threads by a list of turns, each of which is the {@link Trace#id} of its
+   * last step. The earliest turn that is not over goes on whenever its thread can run.
+   */
+  public RunOptions withTurns(long[] turns) {
+    RunOptions copy = copy();
+    copy.turns = turns.clone();
+    return copy;
+  }
+
+  /**
+   * Lets reads that race see older values. The seed chooses these reads, unless the options have
+   * switches. Such runs do not share their classes with others.
+   */
+  public RunOptions withStaleReads() {
+    RunOptions copy = copy();
+    copy.staleReads = true;
+    return copy;
+  }
+
+  public boolean staleReads() {
+    return staleReads;
+  }
+
+  public long @Nullable [] turns() {
+    return turns == null ? null : turns.clone();
   }
 
   public long seed() {

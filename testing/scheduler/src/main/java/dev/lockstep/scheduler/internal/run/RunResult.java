@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param fastForwarded whether the clock sped up because the threads seemed to be busy-waiting
  * @param doubt the first way in which the run departed from a real JVM, with its stack, or the
  *     empty string. A failure of such a run may be the scheduler's
- * @param lateness a line on the thread that was late, if the run was traced
+ * @param remarks lines on the thread that was late and on stale reads, if the run was traced
  * @param survey the conflicts, which are empty unless the options asked for them
  * @param races the data races. The first line of each is the same in all runs
  * @param unread the exceptions that nobody has read, if a fine-grained run has completed
@@ -37,7 +37,7 @@ public record RunResult(
     boolean reachedNewCode,
     boolean fastForwarded,
     String doubt,
-    String lateness,
+    String remarks,
     Survey survey,
     List<String> races,
     List<UnreadException.Summary> unread,
@@ -51,7 +51,9 @@ public record RunResult(
     COMPLETED,
     /** The task, or any thread of a fine-grained run, has thrown an exception. */
     THREW,
-    /** Threads wait, and nothing can wake them. */
+    /**
+     * Threads wait, and nothing can wake them, or a thread waits for a write that it never sees.
+     */
     DEADLOCK,
     /** Two threads were free to use an object that is not thread-safe, and one changed it. */
     DATA_RACE,

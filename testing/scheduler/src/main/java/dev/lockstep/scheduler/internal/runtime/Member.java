@@ -60,6 +60,7 @@ public final class Member {
   }
 
   final Use use;
+  final String owner;
   final String name;
 
   /** The descriptor of the field, or of the method's parameters and result. */
@@ -122,6 +123,7 @@ public final class Member {
   /** Creates a member of the class with the given internal name. */
   public Member(Use use, String owner, String name, String descriptor) {
     this.use = use;
+    this.owner = owner;
     this.name = name;
     this.descriptor = descriptor;
     signature = name + descriptor;

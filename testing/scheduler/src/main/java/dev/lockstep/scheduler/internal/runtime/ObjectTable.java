@@ -49,6 +49,7 @@ final class ObjectTable {
     int[] released = HappensBefore.ZERO;
 
     @Nullable Access write;
+    StaleReads.@Nullable History history;
 
     /** The first in the list of each thread's latest read since the write. */
     @Nullable Access reads;

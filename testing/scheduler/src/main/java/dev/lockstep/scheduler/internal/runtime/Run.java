@@ -24,6 +24,7 @@ final class Run {
   final HappensBefore order;
   final Races races = new Races(this);
   final @Nullable TraceRecorder trace;
+  final @Nullable StaleReads staleReads;
 
   /** The targets of weak and soft references, which the collector must not clear during a run. */
   final List<Object> retained = new ArrayList<>();
@@ -64,6 +65,7 @@ final class Run {
     salt = mix(options.randomSeed());
     conflicts = options.surveyed() ? new Conflicts() : null;
     trace = options.traced() ? new TraceRecorder() : null;
+    staleReads = options.staleReads() ? new StaleReads(options) : null;
     order = new HappensBefore(objects, options.fineGrained());
   }
 
@@ -125,6 +127,11 @@ final class Run {
   }
 
   RunResult result(String printed, long nanos) {
+    SimulatedThread stuck = staleReads == null ? null : staleReads.stuckThread();
+    if (ending == Ending.STEP_LIMIT && stuck != null) {
+      ending = Ending.DEADLOCK;
+      message = "The test hangs, because " + stuck.name() + " keeps reading a stale value.";
+    }
     return new RunResult(
         Objects.requireNonNull(ending),
         message,
@@ -136,7 +143,7 @@ final class Run {
         reachedNewCode,
         fastForwarded,
         doubt,
-        lateness,
+        trace == null || staleReads == null ? lateness : lateness + staleReads.describe(),
         conflicts == null ? Survey.EMPTY : conflicts.survey(options.maxSteps()),
         races.warnings(),
         unread,

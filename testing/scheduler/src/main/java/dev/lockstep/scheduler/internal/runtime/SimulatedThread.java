@@ -1,5 +1,6 @@
 package dev.lockstep.scheduler.internal.runtime;
 
+import dev.lockstep.scheduler.internal.run.Trace;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduler's state for a {@link Thread} that runs as a continuation. */
@@ -77,6 +78,12 @@ final class SimulatedThread implements Comparable<SimulatedThread> {
   boolean isUnsettled;
   ObjectTable.@Nullable Location unsettledLocation;
 
+  // These three belong to StaleReads. The thread sees all writes up to the first number, and all
+  // threads see its own writes up to the second.
+  long seenWrites;
+  long publishedWrites;
+  int transfer;
+
   long priority;
   IdentityHashes hashes = new IdentityHashes();
 
@@ -97,6 +104,10 @@ final class SimulatedThread implements Comparable<SimulatedThread> {
     this.index = index;
     this.group = group;
     this.coroutine = coroutine;
+  }
+
+  long stepId() {
+    return Trace.id(position, index);
   }
 
   void advance() {

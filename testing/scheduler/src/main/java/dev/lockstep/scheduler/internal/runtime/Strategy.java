@@ -1,6 +1,7 @@
 package dev.lockstep.scheduler.internal.runtime;
 
 import dev.lockstep.scheduler.internal.run.RunOptions;
+import dev.lockstep.scheduler.internal.run.Trace;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,10 @@ abstract class Strategy {
   void demote(SimulatedThread thread) {}
 
   static Strategy of(RunOptions options) {
+    long[] turns = options.turns();
+    if (turns != null) {
+      return new Turns(turns);
+    }
     long[] switches = options.switches();
     if (switches != null) {
       return new Scripted(switches);
@@ -195,18 +200,17 @@ abstract class Strategy {
    * meaning when others are removed.
    */
   static final class Scripted extends Strategy {
-    private static final int THREAD_BITS = 17;
 
     private final Map<Long, Long> switches = new HashMap<>();
 
     Scripted(long[] script) {
       for (long encoded : script) {
-        switches.put(encoded >>> THREAD_BITS, encoded);
+        switches.put(encoded - Trace.threadOf(encoded), encoded);
       }
     }
 
     static long encode(SimulatedThread last, SimulatedThread next) {
-      return (((last.position << THREAD_BITS) | last.index) << THREAD_BITS) | next.index;
+      return Trace.id(last.stepId(), next.index);
     }
 
     @Override
@@ -215,7 +219,7 @@ abstract class Strategy {
         @Nullable SimulatedThread running,
         List<SimulatedThread> ready,
         SimulatedThread usual) {
-      Long wanted = switches.isEmpty() ? null : switches.get(encode(last, last) >>> THREAD_BITS);
+      Long wanted = switches.isEmpty() ? null : switches.get(Trace.id(last.stepId(), 0));
       if (wanted == null) {
         return usual;
       }
@@ -225,6 +229,32 @@ abstract class Strategy {
         }
       }
       return running != null && encode(last, running) == wanted ? running : usual;
+    }
+  }
+
+  /** Runs the thread whose next step belongs to the earliest turn of a list. */
+  private static final class Turns extends Strategy {
+    private final long[] ends;
+
+    Turns(long[] ends) {
+      this.ends = ends;
+    }
+
+    @Override
+    SimulatedThread choose(
+        SimulatedThread last,
+        @Nullable SimulatedThread running,
+        List<SimulatedThread> ready,
+        SimulatedThread usual) {
+      for (long end : ends) {
+        for (int i = running == null ? 0 : -1; i < ready.size(); i++) {
+          SimulatedThread thread = i < 0 ? last : ready.get(i);
+          if (thread.index == Trace.threadOf(end) && thread.stepId() <= end) {
+            return thread;
+          }
+        }
+      }
+      return usual;
     }
   }
 

@@ -32,12 +32,14 @@ final class TraceRecorder {
   private int size;
 
   private static final class Step {
+    long id = Trace.NO_ID;
     @Nullable Site site;
     @Nullable Object target;
     @Nullable Location location;
     boolean mayWrite;
     boolean isData = true;
     boolean isMarked;
+    boolean isStale;
     @Nullable Object first;
     @Nullable Object second;
     @Nullable Object value = NONE;
@@ -47,6 +49,7 @@ final class TraceRecorder {
   int addStep(SimulatedThread thread, Site site) {
     int number = add(thread, site.action(), site.place());
     step(number).site = site;
+    step(number).id = thread.stepId();
     return number;
   }
 
@@ -79,6 +82,13 @@ final class TraceRecorder {
     step(number).value = value;
   }
 
+  /** Labels a read as stale, and shows it and the write that it has missed in any case. */
+  void addStaleRead(int read, int missed) {
+    step(read).isStale = true;
+    step(read).isData = false;
+    step(missed).isData = false;
+  }
+
   void markConflict(int one, int other) {
     step(one).isMarked = true;
     step(other).isMarked = true;
@@ -96,7 +106,8 @@ final class TraceRecorder {
       Step step = step(number);
       builder.addDetail(
           new Trace.Detail(
-              step.site == null ? "" : describe(step, step.site),
+              step.id,
+              step.site == null ? "" : describe(step, step.site) + (step.isStale ? " (stale)" : ""),
               step.location == null ? 0 : step.location.key,
               step.mayWrite,
               step.isData,
