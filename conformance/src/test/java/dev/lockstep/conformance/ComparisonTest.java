@@ -17,6 +17,8 @@ import dev.lockstep.core.Step;
 import dev.lockstep.harness.internal.Bindings;
 import dev.lockstep.harness.internal.ConformanceReport;
 import dev.lockstep.harness.internal.ConformanceText;
+import dev.lockstep.harness.internal.LoadedModel;
+import dev.lockstep.harness.internal.Replay;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.mutants.internal.Mutant;
 import dev.lockstep.mutants.internal.MutantSet;

@@ -7,6 +7,7 @@ import dev.lockstep.catalog.internal.Protocol;
 import dev.lockstep.catalog.internal.SpecFiles;
 import dev.lockstep.harness.internal.ConformanceReport;
 import dev.lockstep.harness.internal.ConformanceText;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.mutants.internal.Mutant;
 import dev.lockstep.mutants.internal.MutantSet;

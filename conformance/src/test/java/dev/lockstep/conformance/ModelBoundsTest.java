@@ -11,6 +11,7 @@ import dev.lockstep.conformance.internal.time.lamportclock.LamportClockBinding.C
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
 import dev.lockstep.harness.internal.Limits;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.time.lamportclock.LamportClock;
 import dev.lockstep.time.lamportclock.Message;

@@ -14,6 +14,7 @@ import dev.lockstep.harness.internal.Bindings;
 import dev.lockstep.harness.internal.Checkpoint;
 import dev.lockstep.harness.internal.ConformanceReport;
 import dev.lockstep.harness.internal.ConformanceText;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.mutants.internal.Mutant;
 import dev.lockstep.mutants.internal.MutantSet;

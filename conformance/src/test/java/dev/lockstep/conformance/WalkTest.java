@@ -6,6 +6,7 @@ import dev.lockstep.catalog.internal.Catalog;
 import dev.lockstep.catalog.internal.SpecFiles;
 import dev.lockstep.catalog.internal.WalkModel;
 import dev.lockstep.harness.internal.Bindings;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.harness.internal.WalkResult;
 import dev.lockstep.mutants.internal.Mutant;
 import dev.lockstep.mutants.internal.MutantSet;

@@ -6,6 +6,8 @@ import dev.lockstep.core.DurableCore;
 import dev.lockstep.core.NoMessage;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.core.Step;
+import dev.lockstep.harness.internal.LoadedModel;
+import dev.lockstep.harness.internal.ModelBounds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -161,7 +163,7 @@ public final class Cluster<M> {
   }
 
   /** Returns this cluster with the bounds of a model, unless it has bounds that always apply. */
-  Cluster<M> withModelBounds(ModelBounds<M> ofModel) {
+  public Cluster<M> withModelBounds(ModelBounds<M> ofModel) {
     return bounds instanceof Unbounded || bounds instanceof FallbackBounds
         ? bounded(new BoundsInModel<>(ofModel, bounds))
         : this;
@@ -171,12 +173,12 @@ public final class Cluster<M> {
    * Returns a copy of this cluster whose bounds forbid no step, but still keep the counts that the
    * variables of a model need.
    */
-  Cluster<M> withCountingOnlyBounds() {
+  public Cluster<M> withCountingOnlyBounds() {
     return bounded(new CountingOnlyBounds<>(bounds));
   }
 
   /** Returns the bounds of the model, if they apply to this cluster. */
-  Optional<ModelBounds<M>> modelBounds() {
+  public Optional<ModelBounds<M>> modelBounds() {
     return bounds instanceof BoundsInModel<M> in ? Optional.of(in.ofModel()) : Optional.empty();
   }
 

@@ -126,7 +126,7 @@ public final class MessageBag<M extends Comparable<? super M>> implements Networ
 
   /** Returns this bag with {@code message} in place of the equal messages that are in flight. */
   @SuppressWarnings("unchecked") // the message was sent through this bag
-  MessageBag<M> replacing(Object message) {
+  public MessageBag<M> replacing(Object message) {
     SortedMap<M, Integer> changed = new TreeMap<>(copies);
     changed.put((M) message, changed.remove(message));
     return new MessageBag<>(kind, changed);

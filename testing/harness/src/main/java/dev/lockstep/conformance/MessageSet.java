@@ -78,11 +78,6 @@ public final class MessageSet<M extends Comparable<? super M>> implements Networ
     return Collections.unmodifiableList((List<M>) (List<?>) Arrays.asList(messages));
   }
 
-  /** Returns the messages without copying them. The caller must not change the array. */
-  Object[] array() {
-    return messages;
-  }
-
   @SuppressWarnings("unchecked") // only messages are added
   private M message(int index) {
     return (M) messages[index];
@@ -197,7 +192,7 @@ public final class MessageSet<M extends Comparable<? super M>> implements Networ
   }
 
   /** Returns this set with {@code message} in place of the equal message that is in flight. */
-  MessageSet<M> replacing(Object message) {
+  public MessageSet<M> replacing(Object message) {
     Object[] changed = messages.clone();
     changed[Arrays.binarySearch(messages, message)] = message;
     return new MessageSet<>(kind, changed);

@@ -60,7 +60,7 @@ public final class World<M> {
   }
 
   /** Returns the status of the node with this index among {@link #nodes}. */
-  NodeStatus status(int index) {
+  public NodeStatus status(int index) {
     return statuses[index];
   }
 
@@ -86,7 +86,8 @@ public final class World<M> {
     return new World<>(nodes, changed, known, after, used);
   }
 
-  World<M> with(Network<M> after) {
+  /** Returns this world with other messages in flight. */
+  public World<M> with(Network<M> after) {
     return new World<>(nodes, statuses, hashes, after, used);
   }
 

@@ -38,9 +38,9 @@
  * <p>The test {@code OwnCoreTest} of this package contains the complete example.
  *
  * <p>A model may declare SYMMETRY, and may bound its states with a CONSTRAINT, which then bounds
- * the code too. The guards of the {@code MC} module also bound the cluster of a {@link
- * dev.lockstep.conformance.LoadedModel}. Only a module that counts in variables of its own needs
- * {@link dev.lockstep.conformance.Bounds} in Java. A model with a VIEW or an ACTION_CONSTRAINT is
+ * the code too. The guards of the {@code MC} module also bound the code of a protocol in the
+ * catalog. Only a module that counts in variables of its own needs {@link
+ * dev.lockstep.conformance.Bounds} in Java. A model with a VIEW or an ACTION_CONSTRAINT is
  * rejected, because TLC then counts different states from those that the code has.
  */
 @NullMarked

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Objects;
 
 /** Loads the specs among the test resources, and compares code with them. */
-final class ResourceSpecs {
+public final class ResourceSpecs {
 
   private ResourceSpecs() {}
 
   /** Returns the module {@code name.tla} with the configuration {@code name.cfg}. */
-  static SpecSource source(String name) throws Exception {
+  public static SpecSource source(String name) throws Exception {
     return SpecSource.ofFiles(file(name + ".tla"), file(name + ".cfg"), List.of());
   }
 
-  static <M> ComparisonReport compare(String name, Binding<M> binding) throws Exception {
+  public static <M> ComparisonReport compare(String name, Binding<M> binding) throws Exception {
     try (Spec spec = Spec.load(source(name))) {
       Cluster<M> cluster = binding.cluster(new Constants(spec.constants()));
       return Comparison.run(spec, binding, cluster, ComparisonOptions.DEFAULT);

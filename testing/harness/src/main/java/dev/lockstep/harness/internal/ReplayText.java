@@ -1,7 +1,6 @@
 package dev.lockstep.harness.internal;
 
-import dev.lockstep.conformance.Replay;
-import dev.lockstep.conformance.Replay.Stage;
+import dev.lockstep.harness.internal.Replay.Stage;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.tlc.internal.spec.Conjunct;

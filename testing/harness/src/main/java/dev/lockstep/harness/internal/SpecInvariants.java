@@ -3,7 +3,6 @@ package dev.lockstep.harness.internal;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.catalog.internal.SpecFiles;
 import dev.lockstep.conformance.Binding;
-import dev.lockstep.conformance.SpecView;
 import dev.lockstep.conformance.World;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -38,7 +37,7 @@ public final class SpecInvariants<M> {
    */
   public SpecInvariants(SpecFiles files, Spec spec, Binding<M> binding) throws SpecException {
     this.spec = spec;
-    this.states = new SpecStateCache<>(new SpecView<>(spec, binding));
+    this.states = new SpecStateCache<>(new WorldEncoder<>(spec, binding));
     this.names = definedInSpec(spec, checkedInvariants(files));
     this.assumingNoLoss = binding.assumingNoLoss();
   }

@@ -1,6 +1,5 @@
 package dev.lockstep.harness.internal;
 
-import dev.lockstep.conformance.SpecView;
 import dev.lockstep.conformance.World;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -21,7 +20,7 @@ final class SpecStateCache<M> {
    */
   private static final int SLOTS = 32;
 
-  private final SpecView<M> view;
+  private final WorldEncoder<M> view;
   private final AtomicReferenceArray<@Nullable LastTwo<M>> slots =
       new AtomicReferenceArray<>(SLOTS);
 
@@ -36,7 +35,7 @@ final class SpecStateCache<M> {
 
   private record LastTwo<M>(Entry<M> last, Entry<M> earlier) {}
 
-  SpecStateCache(SpecView<M> view) {
+  SpecStateCache(WorldEncoder<M> view) {
     this.view = view;
   }
 

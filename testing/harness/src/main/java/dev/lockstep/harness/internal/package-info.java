@@ -1,5 +1,6 @@
 /**
- * Finds the bindings of the catalog, and holds the checkpoints and the texts of their comparisons.
+ * Implements the comparison of code and spec, with its checkpoints and texts, and loads the
+ * catalog's models and bindings for it.
  */
 @NullMarked
 package dev.lockstep.harness.internal;

@@ -3,9 +3,9 @@ package dev.lockstep.mutants.internal;
 import static dev.lockstep.kit.internal.Tasks.since;
 
 import dev.lockstep.conformance.Cluster;
-import dev.lockstep.conformance.LoadedModel;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.tlc.internal.EngineErrors;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package dev.lockstep.mutants.internal;
 
 import dev.lockstep.conformance.Binding;
 import dev.lockstep.conformance.Cluster;
-import dev.lockstep.conformance.LoadedModel;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;

@@ -3,7 +3,7 @@ package dev.lockstep.mutants.internal;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.catalog.internal.SpecFiles;
 import dev.lockstep.conformance.Cluster;
-import dev.lockstep.conformance.LoadedModel;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.mutants.internal.KillLayer.Finding;
 import dev.lockstep.mutants.internal.KillLayer.Subject;

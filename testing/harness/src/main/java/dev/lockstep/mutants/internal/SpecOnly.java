@@ -5,7 +5,7 @@ import static dev.lockstep.kit.internal.Tasks.since;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.catalog.internal.SpecFiles;
 import dev.lockstep.conformance.Binding;
-import dev.lockstep.conformance.LoadedModel;
+import dev.lockstep.harness.internal.LoadedModel;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.mutants.internal.KillLayer.Finding;
 import dev.lockstep.mutants.internal.KillLayer.Subject;

@@ -7,13 +7,13 @@ import dev.lockstep.conformance.Cluster;
 import dev.lockstep.conformance.Event;
 import dev.lockstep.conformance.Network;
 import dev.lockstep.conformance.NodeStatus;
-import dev.lockstep.conformance.SpecView;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
 import dev.lockstep.core.Action;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.harness.internal.SpecInvariants;
+import dev.lockstep.harness.internal.WorldEncoder;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -47,7 +47,7 @@ final class ScenarioExecutor<M> implements AutoCloseable {
 
   private final Spec spec;
   private final Binding<M> binding;
-  private final SpecView<M> view;
+  private final WorldEncoder<M> view;
   private final Cluster<M> cluster;
   private final Set<String> networks;
   private final Optional<Audience> audience;
@@ -63,7 +63,7 @@ final class ScenarioExecutor<M> implements AutoCloseable {
       Optional<Audience> audience) {
     this.spec = spec;
     this.binding = binding;
-    this.view = new SpecView<>(spec, binding);
+    this.view = new WorldEncoder<>(spec, binding);
     this.cluster = cluster;
     this.world = cluster.initial();
     this.networks = new LinkedHashSet<>();

@@ -1,10 +1,10 @@
 package dev.lockstep.simulation.internal;
 
 import dev.lockstep.conformance.Event;
-import dev.lockstep.conformance.SpecView;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.core.NodeId;
 import dev.lockstep.diagram.internal.Mishap;
+import dev.lockstep.harness.internal.WorldEncoder;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.spec.TraceStep;
 import java.util.ArrayList;
@@ -21,14 +21,14 @@ import java.util.function.Supplier;
  */
 final class FilmRecorder<M> implements SimulationListener<M> {
 
-  private final SpecView<M> view;
+  private final WorldEncoder<M> view;
   private final int maxSteps;
   private final List<TraceStep> steps = new ArrayList<>();
   private final List<Mishap> mishaps = new ArrayList<>();
   private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
 
   FilmRecorder(Subject<M> subject, Spec spec, int maxSteps) {
-    this.view = new SpecView<>(spec, subject.binding());
+    this.view = new WorldEncoder<>(spec, subject.binding());
     this.maxSteps = maxSteps;
     steps.add(new TraceStep(Optional.empty(), view.values(subject.cluster().initial())));
   }
