@@ -59,9 +59,7 @@ import java.util.stream.Stream;
 public final class Design {
   static {
     CallSpecs.install(
-        (design, type) ->
-            (design instanceof Drive drive ? drive : ((Design) design).driver(Object::new))
-                .callSpec(type));
+        (design, type) -> asDrive(design).callSpec(type), design -> asDrive(design).strictness());
   }
 
   private final Definition definition;
@@ -480,10 +478,11 @@ public final class Design {
   }
 
   /**
-   * Returns a check of linearizability whose sequential model is this spec. For an operation such
-   * as {@code read}, the spec needs an action {@code Read(op)} that finds the argument in {@code
-   * op.value}, and assigns the response to the variable {@code result}. Null is the model value
-   * {@code Nil}.
+   * Returns a check of linearizability whose sequential model is this spec. An operation such as
+   * {@code put} is the action {@code Put}. Its value lists the first arguments, and its response is
+   * the last one, or false to refuse a step without a result. Null is the model value {@code Nil}.
+   * In a module with the variable {@code result}, the action is {@code Put(op)} instead, which
+   * finds the argument in {@code op.value}, and assigns the response to that variable.
    */
   public HistoryCheck histories() {
     return histories;
@@ -586,6 +585,10 @@ public final class Design {
     return reason instanceof Reason.ValuesDiffer values
         ? values.differences().stream().anyMatch(Difference::isOtherKind)
         : reason instanceof Reason.UnknownAction || reason instanceof Reason.UnknownArgument;
+  }
+
+  private static Drive asDrive(Object design) {
+    return design instanceof Drive drive ? drive : ((Design) design).driver(Object::new);
   }
 
   private Design change(Consumer<DesignSettings> change) {

@@ -4,6 +4,7 @@ import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.calls.internal.model.ModelWalk;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.design.internal.CheckReturnValue;
 import dev.lockstep.design.internal.Definition;
@@ -481,6 +482,10 @@ public final class Drive {
   /** Loads the spec, and binds a driver's class to it. The caller closes the result. */
   CallSpec<?> callSpec(Class<?> type) {
     return callSpec(setup -> type);
+  }
+
+  Strictness strictness() {
+    return design.strict();
   }
 
   private CallSpec<?> callSpec(Function<Setup, Class<?>> type) {

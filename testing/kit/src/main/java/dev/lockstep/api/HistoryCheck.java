@@ -90,7 +90,8 @@ public final class HistoryCheck {
 
   static HistoryCheck of(Definition design, LogChecker logs) {
     Cached<SpecModels> models =
-        new Cached<>(() -> new SpecModels(design.sourceWithOptionalConfig()));
+        new Cached<>(
+            () -> new SpecModels(design.sourceWithOptionalConfig(), design.hiddenActions()));
     Budget budget =
         new Budget(
             design.maxStates().orElse(Budget.DEFAULT.configurations()),

@@ -273,7 +273,9 @@ final class Campaign {
             recording.hasLogs()
                 ? judge.messages(folder, recording.hasRecorded(), recording.hosts().gaps())
                 : Optional.empty(),
-            recording.hasLogs() ? judge.history(folder) : Optional.empty(),
+            recording.hasLogs()
+                ? judge.history(folder, recording.hosts().calls())
+                : Optional.empty(),
             violatingException(recording, folder),
             strictness);
     Files.writeString(folder.resolve("report.txt"), run.text());

@@ -51,6 +51,16 @@ public final class Client {
     void read(Client client, @Nullable Object key) throws Exception;
   }
 
+  /** Creates a client's driver on its host. The values that it captures must be serializable. */
+  @FunctionalInterface
+  public interface DriverFactory extends Serializable {
+    /**
+     * Returns a new driver that sends its calls to {@link Client#node}. It should connect here, so
+     * that a node which is down causes no call of unknown outcome.
+     */
+    Object open(Client client) throws Exception;
+  }
+
   /** An operation of {@link #readOrWrite}. */
   record Access(String key, boolean isRead) {}
 
@@ -106,11 +116,7 @@ public final class Client {
     AutoCloseable open = connection;
     if (open == null) {
       run.clients.noteConnection(this);
-      try {
-        open = opener.call();
-      } catch (Exception e) {
-        throw notConnected(Failures.unwrap(e));
-      }
+      open = open(opener);
       connection = open;
     }
     return (C) open;
@@ -128,11 +134,7 @@ public final class Client {
     AutoCloseable open = nodeConnections.get(node);
     if (open == null) {
       run.clients.noteConnection(this);
-      try {
-        open = opener.call();
-      } catch (Exception e) {
-        throw notConnected(Failures.unwrap(e));
-      }
+      open = open(opener);
       nodeConnections.put(node, open);
     }
     return (C) open;
@@ -208,6 +210,22 @@ public final class Client {
         });
   }
 
+  /** Opens a connection. A failure is counted, but is no operation of the history. */
+  <C> C open(Callable<C> opener) throws CallFailedException {
+    try {
+      return opener.call();
+    } catch (Exception e) {
+      Throwable cause = Failures.unwrap(e);
+      run.recordFailedConnection(this, cause);
+      throw failed("connect", cause);
+    }
+  }
+
+  /** Returns the process to which the history ascribes the next operation. */
+  int process() {
+    return process;
+  }
+
   /** Notes which start of its node the following operations use. */
   void beginRequest() {
     requested = run.servers.get(node).started();
@@ -230,6 +248,10 @@ public final class Client {
     for (AutoCloseable ofNode : List.copyOf(nodeConnections.values())) {
       ofNode.close();
     }
+  }
+
+  void closeInBackground(AutoCloseable broken) {
+    run.threads.execute(() -> closeBroken(broken));
   }
 
   private static void closeBroken(AutoCloseable connection) {
@@ -255,18 +277,13 @@ public final class Client {
     return failed(function, cause);
   }
 
-  private CallFailedException notConnected(Throwable cause) {
-    run.recordFailedConnection(this, cause);
-    return failed("connect", cause);
-  }
-
   private CallFailedException failed(String function, Throwable cause) {
     if (Failures.isMistake(cause, run.glue())) {
       run.abort("the operation " + function + " failed", cause);
     }
     AutoCloseable broken = nodeConnections.remove(node);
     if (broken != null) {
-      run.threads.execute(() -> closeBroken(broken));
+      closeInBackground(broken);
     }
     run.clients.noteFailure(function, node, cause);
     return new CallFailedException(function, cause);

@@ -130,7 +130,9 @@ final class FinalReads {
     int keyCount = run.workload.finallyReadKeys();
     return keyCount == 0
         ? "none, because the test has no finalRead that makes a call"
-        : (keyCount == 1 ? "1 key" : keyCount + " keys")
+        : keyCount
+            + (run.drivers == null ? " key" : " call")
+            + (keyCount == 1 ? "" : "s")
             + " on "
             + String.join(", ", answeringSince(answersBeforeReads));
   }

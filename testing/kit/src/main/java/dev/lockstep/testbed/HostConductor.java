@@ -71,7 +71,8 @@ final class HostConductor {
             List.of(),
             /* hasExits= */ false,
             0,
-            gaps));
+            gaps,
+            null));
   }
 
   private void play(Schedule.Step step) {

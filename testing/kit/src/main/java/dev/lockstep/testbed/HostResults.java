@@ -1,9 +1,12 @@
 package dev.lockstep.testbed;
 
+import dev.lockstep.calls.internal.CallHistory;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.Verdict;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasExits whether a process has ended by itself
  * @param millis the virtual time of the run
  * @param gaps the places at which the log for the spec may be incomplete
+ * @param calls the clients' calls, if they were drawn from a spec
  */
 record HostResults(
     @Nullable Verdict recovery,
@@ -25,13 +29,27 @@ record HostResults(
     List<String> nativeCode,
     boolean hasExits,
     long millis,
-    LogGaps gaps)
+    LogGaps gaps,
+    @Nullable CallHistory calls)
     implements Serializable {
 
   static final HostResults NONE =
-      new HostResults(null, "", List.of(), List.of(), List.of(), false, 0, LogGaps.NONE);
+      new HostResults(null, "", List.of(), List.of(), List.of(), false, 0, LogGaps.NONE, null);
 
   HostResults withoutRecovery() {
-    return new HostResults(null, "", notes, warnings, nativeCode, hasExits, millis, gaps);
+    return new HostResults(null, "", notes, warnings, nativeCode, hasExits, millis, gaps, calls);
+  }
+
+  HostResults withCalls(CallHistory drawn, String note, Optional<Diagnostic> warning) {
+    return new HostResults(
+        recovery,
+        recoveryText,
+        Stream.concat(Stream.of(note), notes.stream()).toList(),
+        Stream.concat(warnings.stream(), warning.stream()).toList(),
+        nativeCode,
+        hasExits,
+        millis,
+        gaps,
+        drawn);
   }
 }

@@ -37,8 +37,15 @@ final class HostRun extends Run<Void> {
   final HostSettings options;
   private final Path traces;
   private int traceFiles;
+
+  /** The number of processes that have been started on nodes. */
+  int starts;
+
   final HostLogs logs = new HostLogs(this);
   final HostWorkload workload = new HostWorkload(this, Simulation.random("workload"));
+
+  /** The clients' drivers, or null if the clients repeat a request of the user's. */
+  final @Nullable DriverClients drivers;
 
   private final SimulatedLinks network = new SimulatedLinks();
   private final Map<String, Machine> machines = new LinkedHashMap<>();
@@ -47,6 +54,7 @@ final class HostRun extends Run<Void> {
   HostRun(Settings.OfRun settings, HostSettings options, Runner.Job job) throws IOException {
     super(settings, options, new SimulatedThreads(), job);
     this.options = options;
+    drivers = options.drivers == null ? null : new DriverClients(this, options.drivers);
     traces = job.output().resolve(TRACES);
   }
 
@@ -90,6 +98,8 @@ final class HostRun extends Run<Void> {
   private void observe(Event event) {
     if (event.kind() == Event.Kind.OUTPUT) {
       logs.onOutput(event.host(), event.text());
+    } else if (event.kind() == Event.Kind.START && nodes().contains(event.host())) {
+      starts++;
     } else if (event.kind() == Event.Kind.EXIT && nodes().contains(event.host())) {
       machine(event.host()).supervise();
     } else if (event.kind() == Event.Kind.EXIT) {
@@ -170,13 +180,17 @@ final class HostRun extends Run<Void> {
 
   @Override
   Object glue() {
-    return options.request();
+    return drivers == null ? options.request() : drivers.glue();
   }
 
   @Override
   void request(Client client) throws Exception {
     enter(client);
-    options.request().perform(client);
+    if (drivers == null) {
+      options.request().perform(client);
+    } else {
+      drivers.request(client);
+    }
   }
 
   @Override
@@ -198,6 +212,9 @@ final class HostRun extends Run<Void> {
   void record(Client client, Map<String, @Nullable Object> line) {
     history.append(List.of(history.flatText(line)));
     workload.observe(client, line);
+    if (drivers != null) {
+      drivers.observe(client, String.valueOf(line.get("type")));
+    }
     Object outcome = line.containsKey("error") ? line.get("error") : line.get("value");
     String type = "info".equals(line.get("type")) ? "unknown" : String.valueOf(line.get("type"));
     String key = line.containsKey("key") ? " " + line.get("key") : "";

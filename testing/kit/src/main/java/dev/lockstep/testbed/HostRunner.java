@@ -46,11 +46,13 @@ final class HostRunner implements Runner, AutoCloseable {
 
   private final Settings.OfRun settings;
   private final HostSettings hosts;
+  private final @Nullable SpecClients clients;
   private final Set<String> withoutPoints = new TreeSet<>();
   private @Nullable ScheduledJvm jvm;
   private long endedProcessorMillis;
 
-  HostRunner(Settings.OfRun settings, HostSettings hosts) {
+  HostRunner(Settings.OfRun settings, HostSettings hosts, @Nullable SpecClients clients) {
+    this.clients = clients;
     this.settings = settings;
     this.hosts = hosts;
   }
@@ -64,7 +66,7 @@ final class HostRunner implements Runner, AutoCloseable {
   @Override
   public Recording replay(Job job) throws IOException, InterruptedException {
     // This runner's own JVM stays warm for the shrinking.
-    HostRunner fresh = new HostRunner(settings, hosts);
+    HostRunner fresh = new HostRunner(settings, hosts, clients);
     try (fresh) {
       return fresh.perform(job, RunOptions.Reuse.NOTHING);
     } finally {
@@ -86,10 +88,14 @@ final class HostRunner implements Runner, AutoCloseable {
       throws IOException, InterruptedException {
     if (jvm == null || !jvm.isAlive()) {
       close();
-      jvm = ScheduledJvm.startForHosts(List.of(hosts.request().getClass()), List.of());
+      jvm = ScheduledJvm.startForHosts(List.of(hosts.glue().getClass()), List.of());
     }
     String output = job.output().toAbsolutePath().toString();
     Input input = new Input(settings, hosts, job.seed(), job.schedule().orElse(null), output);
+    if (clients != null) {
+      clients.beginRun(job.seed());
+      jvm.answerWith(clients::answer);
+    }
     RunResult result =
         jvm.run(Child.class, input, RunOptions.forLibrary(job.seed()).withReuse(reuse));
     withoutPoints.addAll(jvm.librariesWithoutPoints());
@@ -99,7 +105,8 @@ final class HostRunner implements Runner, AutoCloseable {
     Timeline.write(job.output(), result.events());
     Files.writeString(job.output().resolve(RunLogs.FINGERPRINT), result.fingerprint() + "\n");
     Recording recording = recording(job, result);
-    return recording.with(withEvents(recording.hosts(), result));
+    recording = recording.with(withEvents(recording.hosts(), result));
+    return clients == null ? recording : clients.endRun(recording);
   }
 
   private Recording recording(Job job, RunResult result) {
@@ -140,7 +147,8 @@ final class HostRunner implements Runner, AutoCloseable {
         ofKind(result, Event.Kind.NATIVE_LIBRARY).stream().map(Event::text).distinct().toList(),
         /* hasExits= */ !exits.isEmpty(),
         result.nanos() / 1_000_000,
-        results.gaps());
+        results.gaps(),
+        results.calls());
   }
 
   private static Optional<String> summary(String title, List<Event> events) {

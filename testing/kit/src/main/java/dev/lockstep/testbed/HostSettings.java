@@ -25,6 +25,7 @@ final class HostSettings implements Library<Void>, Serializable {
   final ArrayList<Class<? extends Exception>> rejections = new ArrayList<>();
   Client.@Nullable Request request;
   Client.@Nullable FinalRead finalRead;
+  Client.@Nullable DriverFactory drivers;
   @Nullable Duration recovery;
   String diskModel = DiskModel.EXT4.label();
   Duration faultTime = Duration.ofSeconds(30);
@@ -32,8 +33,10 @@ final class HostSettings implements Library<Void>, Serializable {
 
   /** Throws an {@link IllegalArgumentException} if the options cannot work. */
   void check() {
-    if (roles.isEmpty() || request == null) {
-      throw new IllegalArgumentException("a test bed of hosts needs the methods hosts and request");
+    if (roles.isEmpty() || (request == null && drivers == null)) {
+      throw new IllegalArgumentException(
+          "a test bed of hosts needs the methods hosts and request, or hosts and clients with a"
+              + " design");
     }
     DiskModel.named(diskModel);
     try {
@@ -45,6 +48,11 @@ final class HostSettings implements Library<Void>, Serializable {
               + "); create that value inside the lambda, and use only static members of the test",
           e);
     }
+  }
+
+  /** Returns the user's lambda that the clients run. */
+  Object glue() {
+    return drivers == null ? request() : drivers;
   }
 
   Client.Request request() {

@@ -6,8 +6,10 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,11 +108,17 @@ final class HostWorkload {
   }
 
   boolean hasFinalReads() {
-    return run.options.finalRead != null || writes > 0;
+    return run.options.finalRead != null || run.drivers != null || writes > 0;
   }
 
-  /** Returns the keys of the final reads. A model without keys has the single key null. */
+  /**
+   * Returns the keys of the final reads. A model without keys has the single key null, and the keys
+   * of a spec are the indexes of its reads.
+   */
   List<@Nullable Object> keys() {
+    if (run.drivers != null) {
+      return new ArrayList<>(IntStream.range(0, run.drivers.countFinalReads()).boxed().toList());
+    }
     List<@Nullable Object> all = new ArrayList<>(keys);
     if (all.isEmpty() && hasFinalReads()) {
       all.add(null);
@@ -120,11 +128,14 @@ final class HostWorkload {
 
   /** Returns whether an operation on a key has had an unknown outcome. */
   boolean isUncertain(@Nullable Object key) {
-    return key == null || uncertainKeys.contains(key);
+    return key == null || run.drivers != null || uncertainKeys.contains(key);
   }
 
   /** Tries once to show that the client's node serves, if possible by a write. */
   boolean probe(Client client) throws Exception {
+    if (run.drivers != null) {
+      return attempt(client, null, run.drivers::request);
+    }
     if (writes > 0) {
       return attempt(client, newWrite(), run.options.request());
     }
@@ -139,7 +150,11 @@ final class HostWorkload {
 
   /** Tries once to read a key from the client's node. A final read may skip the key. */
   boolean read(Client client, @Nullable Object key) throws Exception {
-    Client.FinalRead read = run.options.finalRead;
+    DriverClients drivers = run.drivers;
+    Client.FinalRead read =
+        drivers == null
+            ? run.options.finalRead
+            : (own, index) -> drivers.call(own, (Integer) Objects.requireNonNull(index));
     boolean isRead =
         read == null
             ? attempt(

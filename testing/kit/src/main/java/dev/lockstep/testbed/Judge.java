@@ -1,5 +1,6 @@
 package dev.lockstep.testbed;
 
+import dev.lockstep.calls.internal.CallHistory;
 import dev.lockstep.catalog.internal.Catalog;
 import dev.lockstep.causality.Order;
 import dev.lockstep.common.internal.result.Assessment;
@@ -7,6 +8,7 @@ import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.corpus.internal.LogFiles;
 import dev.lockstep.history.Keys;
+import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.internal.check.HistoryResult;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.ValidationRequest;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the saved messages of a run against the spec, and its history against the model. */
 final class Judge implements AutoCloseable {
@@ -95,8 +98,15 @@ final class Judge implements AutoCloseable {
   private final Mapping mapping;
   private final Optional<RunSpecs> specs;
 
+  /** The clients whose calls come from a spec, or null. */
+  final @Nullable SpecClients clients;
+
   Judge(Settings settings) {
     this.settings = settings;
+    clients =
+        settings.design == null || settings.hosts == null
+            ? null
+            : new SpecClients(settings.design, settings.hosts.glue().getClass().getClassLoader());
     try {
       mapping = settings.mapping.isPresent() ? Mapping.read(settings.mapping.get()) : Mapping.NONE;
       specs = findSpecs(settings);
@@ -297,23 +307,28 @@ final class Judge implements AutoCloseable {
     return new Finding(run.assessment(), summary, line).with(result.explanation(run));
   }
 
-  /** Checks the history in a folder. For a violation, it also writes a picture. */
-  Optional<Finding> history(Path folder) throws IOException, InterruptedException {
-    if (settings.history.isEmpty()) {
+  /**
+   * Checks the calls that were drawn from a spec, or else the history in a folder. For a violation,
+   * it also writes a picture.
+   */
+  Optional<Finding> history(Path folder, @Nullable CallHistory calls)
+      throws IOException, InterruptedException {
+    SpecHistory<?> drawn = clients == null || calls == null ? null : clients.historyOf(calls);
+    if (drawn == null && settings.history.isEmpty()) {
       return Optional.empty();
     }
     HistoryResult result;
     try {
-      result =
-          settings
-              .history
-              .get()
-              .request()
+      HistoryRequest request =
+          (drawn == null ? settings.history.orElseThrow().request() : drawn.request())
               .keys(Keys.FIELD)
               .threads(CHECKER_THREADS)
               .strict(settings.strictness)
-              .build()
-              .check(folder.resolve(Run.HISTORY));
+              .build();
+      result =
+          drawn == null
+              ? request.check(folder.resolve(Run.HISTORY))
+              : request.check(drawn.history());
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -344,5 +359,8 @@ final class Judge implements AutoCloseable {
   @Override
   public void close() {
     specs.ifPresent(RunSpecs::close);
+    if (clients != null) {
+      clients.close();
+    }
   }
 }

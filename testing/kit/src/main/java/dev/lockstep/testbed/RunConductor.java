@@ -55,6 +55,11 @@ final class RunConductor<S> {
           played, enabledPatterns, problems, isBroken, hasRecorded, operations, unread, results);
     }
 
+    Recording withProblems(List<Diagnostic> others) {
+      return new Recording(
+          played, enabledPatterns, others, isBroken, hasRecorded, operations, unread, hosts);
+    }
+
     boolean hasLogs() {
       return !operations.isEmpty();
     }

@@ -55,6 +55,10 @@ final class Settings {
   Optional<Path> mapping = Optional.empty();
   final Map<String, Object> constants = new LinkedHashMap<>();
   Optional<HistoryCheck> history = Optional.empty();
+
+  /** The {@code Design} or the {@code Drive} from which clients on hosts draw their calls. */
+  @Nullable Object design;
+
   final Set<String> excluded = new HashSet<>();
   boolean hasOrderedLinks;
   Strictness strictness = Strictness.DEFAULT;

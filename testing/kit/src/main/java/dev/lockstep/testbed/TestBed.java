@@ -1,8 +1,12 @@
 package dev.lockstep.testbed;
 
+import dev.lockstep.api.Design;
+import dev.lockstep.api.Drive;
+import dev.lockstep.calls.internal.CallSpecs;
 import dev.lockstep.catalog.internal.Catalog;
 import dev.lockstep.check.internal.AcceptedWarnings;
 import dev.lockstep.common.internal.faults.FaultKind;
+import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.design.internal.CheckReturnValue;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.model.Model;
@@ -107,7 +111,8 @@ public final class TestBed<S> {
 
   /**
    * Returns a test bed for unchanged programs on a simulated network and simulated disks. It needs
-   * {@link #hosts} and {@link #request}, and always runs in virtual time, in a child JVM.
+   * {@link #hosts}, and {@link #request} or {@linkplain #clients(Design, Client.DriverFactory) a
+   * design}. It always runs in virtual time, in a child JVM.
    *
    * @param name the name of the report and of its folder
    */
@@ -205,6 +210,39 @@ public final class TestBed<S> {
   public TestBed<S> clients(int count) {
     checkOption(count >= 0, "the number of clients is negative");
     settings.clients = count;
+    return this;
+  }
+
+  /**
+   * Lets the clients on hosts make calls that are drawn from the actions of a design, and checks
+   * that their history is linearizable for that design. This replaces {@link #request}, {@link
+   * #finalRead} and {@code history}. A strict design makes the test bed {@linkplain #strict
+   * strict}.
+   *
+   * <p>A client has one driver for each node. An exception that does not refuse the step gives the
+   * call an unknown outcome, and the driver is then replaced, and closed if it is {@link
+   * AutoCloseable}. The driver's variables are not read, so it needs methods with results.
+   *
+   * @param drivers creates a driver like that of {@link Design#drive}
+   */
+  public TestBed<S> clients(Design design, Client.DriverFactory drivers) {
+    return drawCalls(design, drivers);
+  }
+
+  /**
+   * Works like {@link #clients(Design, Client.DriverFactory)}, with the declarations of a drive,
+   * such as {@link Drive#internal}. The drive's own factory is not used.
+   */
+  public TestBed<S> clients(Drive declarations, Client.DriverFactory drivers) {
+    return drawCalls(declarations, drivers);
+  }
+
+  private TestBed<S> drawCalls(Object design, Client.DriverFactory drivers) {
+    hostSettings("clients with a design").drivers = drivers;
+    settings.design = design;
+    if (settings.strictness.equals(Strictness.DEFAULT)) {
+      settings.strictness = CallSpecs.strictness(design);
+    }
     return this;
   }
 
@@ -384,6 +422,7 @@ public final class TestBed<S> {
     require(
         settings.checksMessages()
             || settings.history.isPresent()
+            || settings.design != null
             || (hosts != null && hosts.recovery != null),
         "nothing would be checked; call messages or history");
     require(
@@ -399,6 +438,10 @@ public final class TestBed<S> {
       property("diskModel").ifPresent(this::diskModel);
       require(settings.hasVirtualTime, "hosts always have virtual time");
       require(settings.clients > 0, "hosts need at least one client");
+      require(
+          settings.design == null
+              || (hosts.request == null && hosts.finalRead == null && settings.history.isEmpty()),
+          "clients with a design replaces request, finalRead and history; remove these calls");
       hosts.hasConstants = !settings.constants.isEmpty();
       hosts.check();
     }
@@ -414,7 +457,7 @@ public final class TestBed<S> {
     Settings.OfRun options = settings.ofRun();
     try (Judge judge = new Judge(settings)) {
       if (hosts != null) {
-        try (HostRunner runner = new HostRunner(options, hosts)) {
+        try (HostRunner runner = new HostRunner(options, hosts, judge.clients)) {
           return new Campaign(settings, runner, plan, judge).run();
         }
       }

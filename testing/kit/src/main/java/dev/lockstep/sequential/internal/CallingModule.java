@@ -8,6 +8,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.spec.Configuration;
+import dev.lockstep.tlc.internal.spec.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,16 @@ final class CallingModule {
   static Spec load(SpecSource source, History history, Path folder)
       throws SpecException, HistoryException, IOException {
     return new CallingModule(source, history, folder).load(INTERNAL);
+  }
+
+  /** Returns whether a module loads without its next-state relation, and has {@code result}. */
+  static boolean declaresResult(SpecSource source) throws IOException {
+    try (TemporaryDirectory folder = TemporaryDirectory.create("lockstep-history");
+        Spec spec = load(source, History.of(source.module(), List.of()), folder.path())) {
+      return spec.variables().contains(RESULT);
+    } catch (SpecException | HistoryException e) {
+      return false;
+    }
   }
 
   private Spec load(String internal) throws SpecException, HistoryException, IOException {

@@ -60,7 +60,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
   private record Effect(State state, TlaValue result) {}
 
   /** Carries an error of the spec out of the search. */
-  private static final class EvaluationException extends RuntimeException {
+  static final class EvaluationException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final transient Operation operation;
 
@@ -77,7 +77,10 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
 
   SpecModel(SpecSource source, Spec spec) throws SpecException {
     if (!spec.variables().contains(CallingModule.RESULT)) {
-      throw CallingModule.invalidModule(source, "there is no variable result for the answers");
+      throw CallingModule.invalidModule(
+          source,
+          "there is no variable result for the answers, and no configuration with NEXT or"
+              + " SPECIFICATION");
     }
     this.spec = spec;
     values = new LoggedValues(spec.modelValues());
@@ -99,7 +102,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
     return request(
         configuration,
         (log, budget, threads) -> {
-          try (SpecModels models = new SpecModels(source, configuration)) {
+          try (SpecModels models = new SpecModels(source, configuration, Set.of())) {
             return check(models, log, budget, threads);
           }
         });
@@ -188,13 +191,16 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
           reached.add(effect.state());
         }
       }
-      if (reached.size() > MAX_INTERNAL_STATES) {
-        throw new EvaluationException(
-            next,
-            "steps of Internal alone reach more than %,d states".formatted(MAX_INTERNAL_STATES));
-      }
+      requireFewInternalStates(reached, "steps of Internal", next);
     }
     return reached;
+  }
+
+  static void requireFewInternalStates(List<State> reached, String steps, Operation next) {
+    if (reached.size() > MAX_INTERNAL_STATES) {
+      throw new EvaluationException(
+          next, "%s alone reach more than %,d states".formatted(steps, MAX_INTERNAL_STATES));
+    }
   }
 
   private List<Effect> effects(StateAndCall key, Operation operation) {
@@ -250,7 +256,7 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
     return problem(() -> values.of(operation.result()));
   }
 
-  private static Optional<String> problem(Runnable translation) {
+  static Optional<String> problem(Runnable translation) {
     try {
       translation.run();
       return Optional.empty();

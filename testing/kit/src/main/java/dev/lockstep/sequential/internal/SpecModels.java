@@ -4,6 +4,8 @@ import dev.lockstep.history.Operation;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.internal.input.History;
 import dev.lockstep.history.internal.input.HistoryException;
+import dev.lockstep.history.model.ObjectModel;
+import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -15,25 +17,34 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loaded forms of one sequential spec. The generated module depends on the names of a history's
- * operations, so the spec is loaded again only for a new name. This class is thread-safe.
+ * The loaded forms of one sequential spec. An ordinary spec is loaded once. For a module with the
+ * variable {@code result}, the generated module depends on the names of a history's operations, so
+ * it is loaded again for a new name. This class is thread-safe.
  */
 public final class SpecModels implements AutoCloseable {
   private final SpecSource source;
   private final Configuration configuration;
   private final Map<String, Operation> known = new LinkedHashMap<>();
   private final Deque<Runnable> cleanups = new ArrayDeque<>();
+  private final Set<String> hidden;
+  private @Nullable ActionModel ordinary;
   private @Nullable SpecModel newest;
 
-  /** Reads the configuration, and loads nothing yet. */
-  public SpecModels(SpecSource source) throws SpecException {
-    this(source, Configuration.of(source));
+  /**
+   * Reads the configuration, and loads nothing yet.
+   *
+   * @param hidden the actions of an ordinary spec that may happen between operations
+   */
+  public SpecModels(SpecSource source, Set<String> hidden) throws SpecException {
+    this(source, Configuration.of(source), hidden);
   }
 
-  SpecModels(SpecSource source, Configuration configuration) {
+  SpecModels(SpecSource source, Configuration configuration, Set<String> hidden) {
+    this.hidden = hidden;
     this.source = source;
     this.configuration = configuration;
   }
@@ -46,8 +57,14 @@ public final class SpecModels implements AutoCloseable {
         configuration, (log, budget, threads) -> SpecModel.check(this, log, budget, threads));
   }
 
-  synchronized SpecModel modelFor(History history)
+  synchronized ObjectModel<?> modelFor(History history)
       throws SpecException, HistoryException, IOException {
+    if (ordinary == null && newest == null && namesNextRelation()) {
+      ordinary = loadUnlessItHasResult();
+    }
+    if (ordinary != null) {
+      return ordinary;
+    }
     Map<String, Operation> all = new LinkedHashMap<>(known);
     history.operations().forEach(operation -> all.putIfAbsent(operation.function(), operation));
     if (newest == null || all.size() > known.size()) {
@@ -60,6 +77,34 @@ public final class SpecModels implements AutoCloseable {
       known.putAll(all);
     }
     return newest;
+  }
+
+  private boolean namesNextRelation() {
+    return !configuration.names("NEXT").isEmpty()
+        || !configuration.names("SPECIFICATION").isEmpty();
+  }
+
+  private @Nullable ActionModel loadUnlessItHasResult() throws SpecException, IOException {
+    BoundedModel model;
+    try {
+      model = BoundedModel.of(source);
+    } catch (SpecException e) {
+      // A module with result need not define the relation that a default configuration names.
+      if (CallingModule.declaresResult(source)) {
+        return null;
+      }
+      throw e;
+    }
+    if (model.spec().variables().contains(CallingModule.RESULT)) {
+      model.close();
+      return null;
+    }
+    cleanups.push(model::close);
+    var actions = new ActionModel(model.unbounded(), hidden);
+    if (actions.initial().isEmpty()) {
+      throw CallingModule.invalidModule(source, "there is no initial state");
+    }
+    return actions;
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A log with one JSON object on each line, to which many threads append. */
@@ -73,6 +74,8 @@ public final class JsonLines implements Closeable {
       case Integer number -> number.toString();
       case Long number -> number.toString();
       case Boolean flag -> flag.toString();
+      case List<?> list ->
+          list.stream().map(this::valueText).collect(Collectors.joining(",", "[", "]"));
       default -> {
         ownMapper = ownMapper == null ? new ObjectMapper() : ownMapper;
         yield text(ownMapper, value);

@@ -80,6 +80,12 @@ public final class LinearizabilityEngine {
         Optional.empty());
   }
 
+  /** Returns only the verdict on a history, which saves the search for a counterexample. */
+  public Verdict decide(History history) throws HistoryException, InterruptedException {
+    long deadline = System.nanoTime() + budget.time().toNanos();
+    return search(history, deadline, /* isAlternative= */ true).verdict();
+  }
+
   /**
    * Searches for a linearization.
    *

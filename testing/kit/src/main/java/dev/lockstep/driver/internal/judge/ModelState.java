@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,5 +109,12 @@ public final class ModelState {
   @Override
   public int hashCode() {
     return hash;
+  }
+
+  @Override
+  public String toString() {
+    return unbounded.values().entrySet().stream()
+        .map(variable -> variable.getKey() + " = " + variable.getValue())
+        .collect(Collectors.joining(", "));
   }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.scheduler.internal.host.Hosts;
 import dev.lockstep.scheduler.internal.host.ProcessLoaders;
 import dev.lockstep.scheduler.internal.jdk.JvmFlags;
 import dev.lockstep.scheduler.internal.rewrite.ProgramClasses;
+import dev.lockstep.scheduler.internal.run.ParentJvm;
 import dev.lockstep.scheduler.internal.run.RunOptions;
 import dev.lockstep.scheduler.internal.run.RunOptions.Reuse;
 import dev.lockstep.scheduler.internal.run.RunResult;
@@ -84,6 +85,7 @@ public final class ChildMain {
   private void serve() throws IOException {
     ((Map<?, ?>) receive()).forEach(System.getProperties()::putIfAbsent);
     jdkState = new JdkState(printed);
+    ParentJvm.connect(this::ask);
     Thread.ofPlatform()
         .daemon()
         .name("lockstep-watchdog")
@@ -174,6 +176,17 @@ public final class ChildMain {
         delete(child);
       }
       file.delete();
+    }
+  }
+
+  private byte[] ask(byte[] question) throws IOException {
+    // The watchdog must not count the time that the parent takes.
+    running = false;
+    try {
+      Serialization.send(responses, question);
+      return (byte[]) receive();
+    } finally {
+      running = true;
     }
   }
 

@@ -13,6 +13,7 @@ import dev.lockstep.scheduler.internal.run.Task;
 import dev.lockstep.scheduler.internal.runtime.Coroutine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
 
 /**
  * A child JVM that runs tasks under the scheduler. This class is not thread-safe, but any thread
@@ -32,6 +34,7 @@ public final class ScheduledJvm implements AutoCloseable {
   private final Path folder;
   private final ChildProcess process;
   private List<String> withoutPoints = List.of();
+  private UnaryOperator<Serializable> answers = UnaryOperator.identity();
 
   private ScheduledJvm(Path folder, List<String> arguments) throws IOException {
     this.folder = folder;
@@ -113,6 +116,14 @@ public final class ScheduledJvm implements AutoCloseable {
     }
   }
 
+  /**
+   * Sets the function that answers {@link dev.lockstep.scheduler.internal.run.ParentJvm#ask} in the
+   * following runs. It is called on another thread, and must not throw.
+   */
+  public void answerWith(UnaryOperator<Serializable> answers) {
+    this.answers = answers;
+  }
+
   public RunResult run(Class<? extends Task> task, Serializable input, RunOptions options) {
     return runAll(task, input, List.of(options)).getFirst();
   }
@@ -145,9 +156,7 @@ public final class ScheduledJvm implements AutoCloseable {
           ChildProcess.inBackground(
                   () -> {
                     Serialization.send(process.input(), request);
-                    return (Response)
-                        Serialization.receive(
-                            process.output(), ScheduledJvm.class.getClassLoader(), skipped);
+                    return awaitResponse(skipped);
                   })
               .get();
       withoutPoints = response.withoutPoints();
@@ -168,6 +177,18 @@ public final class ScheduledJvm implements AutoCloseable {
                   + process.exitCode()
                   + ".\n"
                   + text.substring(Math.max(0, text.length() - MAX_ERROR_CHARS))));
+    }
+  }
+
+  private Response awaitResponse(OutputStream skipped) throws IOException {
+    ClassLoader loader = ScheduledJvm.class.getClassLoader();
+    while (true) {
+      Serializable message = Serialization.receive(process.output(), loader, skipped);
+      if (!(message instanceof byte[] question)) {
+        return (Response) message;
+      }
+      Serializable answer = answers.apply(Serialization.read(question, loader));
+      Serialization.send(process.input(), Serialization.write(answer));
     }
   }
 

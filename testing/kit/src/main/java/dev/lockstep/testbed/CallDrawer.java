@@ -1,0 +1,250 @@
+package dev.lockstep.testbed;
+
+import dev.lockstep.calls.internal.CallHistory;
+import dev.lockstep.calls.internal.CallHistory.Entry;
+import dev.lockstep.calls.internal.CallSpec;
+import dev.lockstep.calls.internal.Caller;
+import dev.lockstep.calls.internal.Outcome;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.testbed.CallQuestion.Drawn;
+import dev.lockstep.tlc.internal.spec.ActionCall;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws the calls of one run on hosts from a spec, and collects their history.
+ *
+ * <p>The useful arguments depend on the state, as the token for releasing a lock does, and faults
+ * make that state unpredictable. This class therefore follows the responses with one state that
+ * explains them. That state only guides the choice, and the verdict does not rest on it.
+ *
+ * <p>A driver begins with reads when it is new, and after each restart of a node. They show a lost
+ * update before another one hides it, and they keep a client from making one update of unknown
+ * outcome after the other while a node is down.
+ */
+final class CallDrawer<S> {
+
+  private static final int MAX_OPENING_READS = 8;
+
+  /** The number of random calls that replace the final reads if the spec has no read. */
+  private static final int FINAL_CALLS = 20;
+
+  /** The percentages of random calls that are meant to be reads, and to be refused. */
+  private static final int READ_PERCENT = 30;
+
+  private static final int REFUSAL_PERCENT = 10;
+
+  /** A run holds only if at least one of so many updates has taken effect. */
+  private static final int MAX_UPDATES_PER_EFFECT = 5;
+
+  /** A call that has not ended, with what it is in the presumed state. */
+  private record OpenCall(Entry entry, boolean isRead, boolean isEnabled) {}
+
+  private final CallSpec<S> spec;
+  private final SplittableRandom random;
+  private final SortedMap<Long, Entry> entriesByLine = new TreeMap<>();
+  private final Map<Integer, OpenCall> openCalls = new HashMap<>();
+  private final Map<List<Integer>, Queue<ActionCall>> openingReads = new HashMap<>();
+  private final Map<String, Set<String>> exceptionsByAction = new HashMap<>();
+  private final Set<String> offeredActions = new TreeSet<>();
+  private final Set<String> takenActions = new TreeSet<>();
+  private List<ActionCall> finalReads = List.of();
+  private S state;
+
+  /** Whether no state was found that explains the history, so that a further search is useless. */
+  private boolean isUnexplained;
+
+  private boolean hasResult;
+  private int updates;
+  private int effects;
+
+  CallDrawer(CallSpec<S> spec, long seed) {
+    this.spec = spec;
+    random = new SplittableRandom(seed);
+    state = spec.initialStates().getFirst();
+  }
+
+  Caller caller() {
+    return spec.caller(spec.initialStates().getFirst());
+  }
+
+  Drawn begin(CallQuestion.Begin question) {
+    List<S> reachable = spec.withInternalSteps(List.of(state));
+    S from = reachable.get(random.nextInt(reachable.size()));
+    List<ActionCall> calls = calls(from);
+    Queue<ActionCall> opening =
+        openingReads.computeIfAbsent(
+            List.of(question.driver(), question.starts()),
+            _ -> new ArrayDeque<>(reads(from, calls).stream().limit(MAX_OPENING_READS).toList()));
+    boolean isFinal = question.finalRead() >= 0 && !finalReads.isEmpty();
+    boolean isOpening = !isFinal && !opening.isEmpty();
+    ActionCall call;
+    if (isFinal) {
+      call = finalReads.get(question.finalRead());
+    } else {
+      call = isOpening ? opening.remove() : draw(from, calls);
+    }
+    Set<String> exceptions = exceptionsByAction.computeIfAbsent(call.name(), _ -> new TreeSet<>());
+    List<CallSpec.Step<S>> steps = spec.steps(from, call);
+    for (CallSpec.Step<S> step : steps) {
+      if (step.outcome() instanceof Outcome.Threw(String type)) {
+        exceptions.add(type);
+      }
+    }
+    var entry = new Entry(question.process(), call, Outcome.UNKNOWN, question.line(), 0);
+    boolean isRead = isFinal || isOpening || spec.isQuery(call);
+    openCalls.put(question.driver(), new OpenCall(entry, isRead, !steps.isEmpty()));
+    if (!spec.isQuery(call)) {
+      entriesByLine.put(entry.invoked(), entry);
+    }
+    return new Drawn(call, exceptions, isOpening);
+  }
+
+  /** Returns the calls that may be made although the real state is unknown, in a random order. */
+  private List<ActionCall> calls(S from) {
+    List<ActionCall> calls = new ArrayList<>(spec.calls(from));
+    calls.forEach(call -> offeredActions.add(call.name()));
+    calls.removeIf(spec::onlyIfEnabled);
+    Collections.shuffle(calls, random);
+    return calls;
+  }
+
+  /** Returns the declared reads, or else the calls that would change nothing. */
+  private List<ActionCall> reads(S from, List<ActionCall> calls) {
+    List<ActionCall> declared = calls.stream().filter(spec::isQuery).toList();
+    return !declared.isEmpty()
+        ? declared
+        : calls.stream()
+            .filter(
+                call -> {
+                  List<CallSpec.Step<S>> steps = spec.steps(from, call);
+                  return !steps.isEmpty()
+                      && steps.stream()
+                          .allMatch(step -> spec.view(step.target()).equals(spec.view(from)));
+                })
+            .toList();
+  }
+
+  /** Draws the kind of the call, and then an action, so that one with few arguments is not rare. */
+  private ActionCall draw(S from, List<ActionCall> calls) {
+    Map<String, List<ActionCall>> byAction = new LinkedHashMap<>();
+    calls.forEach(call -> byAction.computeIfAbsent(call.name(), _ -> new ArrayList<>()).add(call));
+    List<List<ActionCall>> actions = new ArrayList<>(byAction.values());
+    Collections.shuffle(actions, random);
+    Predicate<ActionCall> isDisabled = call -> spec.steps(from, call).isEmpty();
+    Predicate<ActionCall> isUpdate = call -> !spec.isQuery(call) && !isDisabled.test(call);
+    int kind = random.nextInt(100);
+    Predicate<ActionCall> wanted = kind < READ_PERCENT + REFUSAL_PERCENT ? isDisabled : isUpdate;
+    for (Predicate<ActionCall> condition :
+        List.<Predicate<ActionCall>>of(
+            kind < READ_PERCENT ? spec::isQuery : wanted, isUpdate, isDisabled, _ -> true)) {
+      for (List<ActionCall> ofAction : actions) {
+        Optional<ActionCall> found = ofAction.stream().filter(condition).findFirst();
+        if (found.isPresent()) {
+          return found.get();
+        }
+      }
+    }
+    throw new IllegalArgumentException(
+        "the spec offers no call that a client can make in the state %s. On hosts, a client cannot"
+                .formatted(from)
+            + " know whether a step is allowed, so its method must not be onlyIfAllowed");
+  }
+
+  /** Takes note of the end of a call. A null outcome means that it had no effect. */
+  void end(int driver, @Nullable Outcome outcome, int line) throws InterruptedException {
+    OpenCall open = Objects.requireNonNull(openCalls.remove(driver));
+    Entry begun = open.entry();
+    if (outcome == null) {
+      entriesByLine.remove(begun.invoked());
+      return;
+    }
+    updates += open.isRead() ? 0 : 1;
+    if (outcome instanceof Outcome.Unknown) {
+      return;
+    }
+    ActionCall call = begun.call();
+    entriesByLine.put(
+        begun.invoked(), new Entry(begun.thread(), call, outcome, begun.invoked(), line));
+    hasResult |= !outcome.equals(Outcome.DONE);
+    if (open.isEnabled() && !(outcome instanceof Outcome.Refused)) {
+      effects += open.isRead() ? 0 : 1;
+      takenActions.add(call.name());
+    }
+    follow(call, outcome);
+  }
+
+  /** Follows a response. If it is a surprise, calls have overtaken each other or have come late. */
+  private void follow(ActionCall call, Outcome outcome) throws InterruptedException {
+    Optional<S> next =
+        spec.withInternalSteps(List.of(state)).stream()
+            .flatMap(from -> spec.after(from, call, outcome).stream())
+            .findFirst();
+    if (next.isEmpty() && !isUnexplained) {
+      next = new SpecHistory<>(spec, history()).lastState();
+      isUnexplained = next.isEmpty();
+    }
+    state = next.orElse(state);
+  }
+
+  /** Chooses the final reads, and returns their number. */
+  int countFinalReads() {
+    finalReads = reads(state, calls(state));
+    return finalReads.isEmpty() ? FINAL_CALLS : finalReads.size();
+  }
+
+  /** Returns the calls so far. A read without a response says nothing, and is left out. */
+  CallHistory history() {
+    return new CallHistory(List.copyOf(entriesByLine.values()), Map.of());
+  }
+
+  /** Returns the reason why the run has tested too little to hold, if there is one. */
+  Optional<Diagnostic> doubt() {
+    if (effects == 0 || effects * MAX_UPDATES_PER_EFFECT < updates) {
+      return Optional.of(
+          ResultCode.FEW_SUCCESSES.with(
+              "only %d of %d updates took effect; the others were refused or have unknown outcomes."
+                      .formatted(effects, updates)
+                  + " If a limit in a guard has stopped the spec, raise it with Design.with"));
+    }
+    return hasResult
+        ? Optional.empty()
+        : Optional.of(
+            ResultCode.NOTHING_OBSERVED.with(
+                "no call has returned a value or was refused, and clients on hosts cannot compare"
+                    + " variables. Give the spec a read, and the driver a @Query for it"));
+  }
+
+  /** Returns a warning about the actions that the run has not tested, if there are any. */
+  Optional<Diagnostic> warning() {
+    List<String> missing =
+        offeredActions.stream().filter(action -> !takenActions.contains(action)).toList();
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ResultCode.WEAK_RUN.with(
+                "no client took a step of %s. A method that is onlyIfAllowed is never called on"
+                        .formatted(String.join(", ", missing))
+                    + " hosts"));
+  }
+
+  String summary() {
+    return "calls: %d of %d updates took effect".formatted(effects, updates);
+  }
+}
