@@ -569,7 +569,7 @@ class ValueComparisonTest {
 
   @Test
   void an_answer_does_not_become_a_string_in_a_place_of_type_object() {
-    for (Object value : List.of(new UUID(1, 2), Double.NaN, Thread.State.NEW, new Date(5))) {
+    for (Object value : List.of(new UUID(1, 2), Double.NaN, Thread.State.NEW, new Timestamp(5))) {
       String alone = json.write("it", value);
       String inMap = json.write("it", Map.of("a", List.of(value), "b", "text"));
 
