@@ -17,6 +17,8 @@ import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.driver.internal.WalkPlan;
+import dev.lockstep.driver.internal.Wildcard;
+import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.JavaImplementation;
 import dev.lockstep.driver.internal.contract.DriverException;
@@ -33,6 +35,7 @@ import dev.lockstep.report.internal.RunsPage;
 import dev.lockstep.scheduler.internal.run.Serialization;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.trace.internal.LoggedValue;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -299,6 +302,19 @@ public final class Drive {
     return with(settings -> settings.absent = Optional.of(value));
   }
 
+  /**
+   * Lets the code show any value where a variable or a result of the spec has this one, such as a
+   * token for undefined content. This also applies inside functions, records and sequences.
+   *
+   * @param value a value in the notation of {@link Variable#absent}
+   */
+  public Drive anyValue(String value) {
+    design.requireTla("anyValue");
+    var wildcard =
+        new Wildcard(Optional.of(LoggedValue.of(StepScript.parseValue(value, Set.of()))));
+    return with(settings -> settings.declared = settings.declared.withWildcard(wildcard));
+  }
+
   /** Continues {@link #run} after a difference, and reports the first one of each action. */
   public Drive keepGoing() {
     design.requireTla("keepGoing");
@@ -494,11 +510,11 @@ public final class Drive {
     if (design.javaModel().isPresent()) {
       return modelDrive(settings).open(type.apply(new Setup(Map.of(), Map.of())));
     }
-    DriveRequest request = request(settings);
     return Failures.unchecked(
         () -> {
           BoundedModel model = design.boundedModel();
           try {
+            DriveRequest request = request(settings, model);
             return new TypedMethods(
                     driver(model, settings), model, settings.timeOrigin, settings.absent.orElse(""))
                 .bind(type, request);
@@ -519,8 +535,19 @@ public final class Drive {
     return settings;
   }
 
-  private DriveRequest request(Settings settings) {
-    settings.declared = settings.declared.withHidden(Failures.unchecked(design::hiddenActions));
+  private DriveRequest request(Settings settings, BoundedModel model) {
+    // As in the name of a method, an option may omit the instance of an action.
+    ActionTree tree = new ActionTree(model.spec());
+    settings.declared =
+        settings
+            .declared
+            .renamed(tree::fullName)
+            .withHidden(Failures.unchecked(design::hiddenActions));
+    for (var reasons : List.of(settings.unsupported, settings.mayRefuse, settings.mayAccept)) {
+      Map<String, String> given = new TreeMap<>(reasons);
+      reasons.clear();
+      given.forEach((action, reason) -> reasons.put(tree.fullName(action), reason));
+    }
     settings.steps.ifPresent(settings.request::moreSteps);
     settings.maxLength.ifPresent(settings.request::maxLength);
     return settings
@@ -562,10 +589,10 @@ public final class Drive {
               budget(settings),
               settings.onSeparateThread);
     }
-    DriveRequest request = request(settings);
     return Failures.unchecked(
         () -> {
           try (BoundedModel model = design.boundedModel()) {
+            DriveRequest request = request(settings, model);
             TypedDriver driver = driver(model, settings);
             CodeThread thread =
                 settings.onSeparateThread ? CodeThread.separate() : CodeThread.ofCaller();

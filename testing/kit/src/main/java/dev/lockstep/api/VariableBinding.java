@@ -9,7 +9,6 @@ import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.Place;
-import dev.lockstep.trace.internal.Projection;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.lang.reflect.Field;
@@ -70,13 +69,7 @@ final class VariableBinding {
             ? Optional.empty()
             : Optional.of(spec.state(state).get(place.variable()));
     for (Place.Segment segment : place.path()) {
-      part =
-          part.flatMap(
-              outer ->
-                  switch (segment) {
-                    case Place.Key key -> ValueParts.at(outer, List.of(key.text()));
-                    case Projection projection -> projection.of(outer);
-                  });
+      part = part.flatMap(outer -> ValueParts.at(outer, segment));
     }
     return part.orElse(TlaValue.sequence(List.of()));
   }

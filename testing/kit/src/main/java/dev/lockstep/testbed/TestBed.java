@@ -8,6 +8,7 @@ import dev.lockstep.check.internal.AcceptedWarnings;
 import dev.lockstep.common.internal.faults.FaultKind;
 import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.design.internal.CheckReturnValue;
+import dev.lockstep.design.internal.Definition;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
@@ -247,14 +248,13 @@ public final class TestBed<S> {
   }
 
   /**
-   * Checks the messages against a protocol of the catalog. For {@code raft-wire}, all nodes are the
-   * constant {@code Server} by default, and restarts are recorded.
+   * Checks the messages against a protocol of the catalog, or against a module on the class path,
+   * such as {@code specs/Lock.tla}. For {@code raft-wire}, all nodes are the constant {@code
+   * Server} by default, and restarts are recorded.
    */
   public TestBed<S> messages(String protocol) {
     if (protocol.endsWith(".tla")) {
-      throw new IllegalArgumentException(
-          "%s is not a protocol of the catalog; for a spec of your own, call messages(Path.of(...)) with its file"
-              .formatted(protocol));
+      return messages(Definition.fileOfResource(protocol));
     }
     settings.protocol = Optional.of(protocol);
     settings.spec = Optional.empty();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +62,7 @@ final class JavaModelRaceTest {
 
   /** A buffer for one element whose take wakes no waiting producer. */
   static class Slot {
-    private Integer item;
+    private @Nullable Integer item;
 
     synchronized void put(int value) throws InterruptedException {
       while (item != null) {

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,9 +35,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import net.jqwik.api.Arbitraries;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests code against a Java class as the spec, one call at a time. */
+// Lockstep calls the methods by reflection, and LinkedList is a second implementation to test.
+@SuppressWarnings({"UnusedMethod", "UnusedVariable", "JdkObsolete"})
 final class JavaModelTest {
   private static final Design QUEUE = Design.like(ArrayDeque::new);
 
@@ -62,7 +66,7 @@ final class JavaModelTest {
       return true;
     }
 
-    Integer poll() {
+    @Nullable Integer poll() {
       if (size == 0) {
         return null;
       }
@@ -151,7 +155,7 @@ final class JavaModelTest {
   }
 
   static class Slot {
-    private Integer item;
+    private @Nullable Integer item;
 
     void put(int value) {
       Drive.assume(item == null);
@@ -160,7 +164,7 @@ final class JavaModelTest {
 
     int take() {
       Drive.assume(item != null);
-      int taken = item;
+      int taken = Objects.requireNonNull(item);
       item = null;
       return taken;
     }
@@ -352,7 +356,7 @@ final class JavaModelTest {
     private static final Object CLOSED = new Object();
     private final Map<Integer, Integer> recent = new LinkedHashMap<>();
     private Object marker = OPEN;
-    private Iterator<Integer> cursor;
+    private @Nullable Iterator<Integer> cursor;
 
     void touch(int key) {
       recent.putIfAbsent(key, 0);

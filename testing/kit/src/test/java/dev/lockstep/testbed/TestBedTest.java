@@ -78,19 +78,7 @@ final class TestBedTest {
         message.step("Greet", message.from());
       }
     }
-    Path spec =
-        Files.writeString(
-            folder.resolve("Greetings.tla"),
-            """
-            ---- MODULE Greetings ----
-            CONSTANT Server
-            VARIABLE last
-            Init == last = {}
-            Greet(i) == last' = {i}
-            Next == \\E i \\in Server : Greet(i)
-            Spec == Init /\\ [][Next]_last
-            ====
-            """);
+    String spec = "typed/Greetings.tla";
 
     bed(Greeter::new).messages(spec).constant("Server", List.of("n1", "n2", "n3")).assertHolds();
     assertThat(bed(Greeter::new).messages(spec).time(Duration.ofHours(1)).run().toString())

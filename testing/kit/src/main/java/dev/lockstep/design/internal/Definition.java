@@ -24,6 +24,7 @@ import dev.lockstep.trace.internal.TraceException;
 import dev.lockstep.trace.internal.TraceHeader;
 import dev.lockstep.validation.internal.reason.RunSpecs;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,11 @@ public final class Definition {
               .formatted(name, solution.name(), solution.problem().orElseThrow()),
           e);
     }
+  }
+
+  /** Returns the file of a resource, which is copied with its neighbours if it is in a jar. */
+  public static Path fileOfResource(String name) {
+    return Failures.unchecked(() -> locator().file(SpecLocator.CLASS_PATH + name));
   }
 
   private static SpecLocator locator() {

@@ -2,6 +2,8 @@ package dev.lockstep.trace.internal.values;
 
 import dev.lockstep.trace.internal.KeyText;
 import dev.lockstep.trace.internal.LoggedValue;
+import dev.lockstep.trace.internal.Place;
+import dev.lockstep.trace.internal.Projection;
 import dev.lockstep.trace.internal.ValuePattern;
 import dev.lockstep.value.TlaValue;
 import java.util.Collection;
@@ -117,6 +119,14 @@ public final class ValueParts {
       part = part.flatMap(outer -> entry(outer, key)).map(Map.Entry::getValue);
     }
     return part;
+  }
+
+  /** Returns the part or the projection of {@code value} that a segment of a place selects. */
+  public static Optional<TlaValue> at(TlaValue value, Place.Segment segment) {
+    return switch (segment) {
+      case Place.Key key -> at(value, List.of(key.text()));
+      case Projection projection -> projection.of(value);
+    };
   }
 
   /** Returns the text of a logged value as a key in a place: a string, or else TLA+ syntax. */

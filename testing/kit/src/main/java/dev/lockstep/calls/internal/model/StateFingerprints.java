@@ -103,14 +103,14 @@ final class StateFingerprints {
           List.of(0).getClass(),
           List.of().getClass());
 
-  private final Map<Object, Integer> shared = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Integer> shared = new IdentityHashMap<>();
   private final Map<Class<?>, Optional<List<Field>>> fields = new HashMap<>();
 
   /** Returns a text that is equal only for states which behave alike, if there is one. */
   @SuppressWarnings("ReferenceEquality") // Identity is the point.
   Optional<String> of(Object model, Object twin) {
     StringBuilder text = new StringBuilder();
-    Map<Object, Integer> own = new IdentityHashMap<>();
+    IdentityHashMap<Object, Integer> own = new IdentityHashMap<>();
     List<@Nullable Object> parts = new ArrayList<>(List.of(model));
     List<@Nullable Object> twins = new ArrayList<>(List.of(twin));
     for (int i = 0; i < parts.size(); i++) {

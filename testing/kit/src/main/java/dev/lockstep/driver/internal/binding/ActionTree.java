@@ -76,6 +76,12 @@ public final class ActionTree {
         || (get(name).onlyStutters() && lastPart(name).equals("Terminating"));
   }
 
+  /** Returns the only operator whose name is {@code name} after its instances, or else the name. */
+  public String fullName(String name) {
+    SortedSet<String> qualified = names(each -> lastPart(each.name()).equals(name));
+    return has(name) || qualified.size() != 1 ? name : qualified.first();
+  }
+
   /** Returns a name without the names of the instances that qualify it. */
   public static String lastPart(String name) {
     return name.substring(name.lastIndexOf('!') + 1);

@@ -74,7 +74,8 @@ public final class Endings {
       ActionCall call, List<Integer> outputs, List<LoggedValue> returned, ActionCall other) {
     for (int i = 0; i < outputs.size(); i++) {
       int position = counterpart(call, outputs.get(i), other);
-      if (position < 0 || !returned.get(i).matches(other.arguments().get(position))) {
+      if (position < 0
+          || !declared.wildcard().matches(returned.get(i), other.arguments().get(position))) {
         return false;
       }
     }

@@ -1,6 +1,7 @@
 package dev.lockstep.driver.internal.judge;
 
 import dev.lockstep.driver.internal.ActionRules;
+import dev.lockstep.driver.internal.Wildcard;
 import dev.lockstep.driver.internal.code.CodeUnderTest.Reply;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.trace.internal.LoggedValue;
@@ -19,10 +20,11 @@ record Exchange(
     ActionRules rules,
     Reply reply,
     List<LoggedValue> returned,
-    SortedMap<Place, LoggedValue> observed) {
+    SortedMap<Place, LoggedValue> observed,
+    Wildcard wildcard) {
 
   Exchange withObserved(SortedMap<Place, LoggedValue> later) {
-    return new Exchange(call, rules, reply, returned, later);
+    return new Exchange(call, rules, reply, returned, later, wildcard);
   }
 
   boolean isAccepted() {
@@ -35,7 +37,7 @@ record Exchange(
       return false;
     }
     for (int i = 0; i < returned.size(); i++) {
-      if (!returned.get(i).matches(step.arguments().get(rules.outputs().get(i)))) {
+      if (!wildcard.matches(returned.get(i), step.arguments().get(rules.outputs().get(i)))) {
         return false;
       }
     }

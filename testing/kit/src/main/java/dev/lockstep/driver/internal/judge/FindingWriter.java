@@ -268,11 +268,33 @@ final class FindingWriter {
         isDisabled ? falseConjunct(call) : Optional.empty(),
         List.copyOf(allowed),
         "",
-        Stream.concat(nameRemarks(call).stream(), assumedSteps().stream()).toList(),
+        Stream.of(
+                nameRemarks(call),
+                assumedSteps(),
+                kind == Kind.OTHER_STATE ? atRest(nearestFirst) : List.<String>of())
+            .flatMap(List::stream)
+            .toList(),
         false,
         outcomes,
         space.aliases().all(),
         refusals());
+  }
+
+  /** Returns a remark on the end of the call, if the nearest outcome is halfway through it. */
+  private List<String> atRest(List<Map.Entry<ModelState, List<Difference>>> nearestFirst)
+      throws SpecException {
+    for (int i = 0; space.hasInternalSteps() && i < nearestFirst.size(); i++) {
+      if (space.internalSteps(nearestFirst.get(i).getKey()).isEmpty()) {
+        String values =
+            nearestFirst.get(i).getValue().stream()
+                .map(difference -> difference.place() + " = " + difference.spec())
+                .collect(Collectors.joining(", "));
+        return i == 0 || values.isEmpty()
+            ? List.of()
+            : List.of("When no internal step is left, the spec expects " + values + ".");
+      }
+    }
+    return List.of();
   }
 
   /** Returns a remark if the step has no name of its own in the spec. */

@@ -1,6 +1,7 @@
 package dev.lockstep.driver.internal.judge;
 
 import dev.lockstep.driver.internal.ActionRules;
+import dev.lockstep.driver.internal.Wildcard;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.trace.internal.LoggedValue;
@@ -26,12 +27,14 @@ final class ReturnedValues {
       ActionRules rules,
       List<LoggedValue> returned,
       Set<ActionCall> allowed,
-      Spec spec) {
+      Spec spec,
+      Wildcard wildcard) {
     List<Integer> outputs = rules.outputs();
     for (ActionCall call : allowed) {
       if (rules.haveSameInputs(asked, call)
           && IntStream.range(0, outputs.size())
-              .allMatch(i -> returned.get(i).matches(call.arguments().get(outputs.get(i))))) {
+              .allMatch(
+                  i -> wildcard.matches(returned.get(i), call.arguments().get(outputs.get(i))))) {
         return call;
       }
     }

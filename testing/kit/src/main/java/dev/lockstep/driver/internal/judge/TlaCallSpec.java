@@ -223,7 +223,7 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
           && LoggedValue.of(expected) instanceof LoggedValue.Text) {
         value = record.fields().firstEntry().getValue();
       }
-      boolean matches = LoggedValue.of(value).matches(expected);
+      boolean matches = declared.wildcard().matches(LoggedValue.of(value), expected);
       requireExactComparison("the result of " + step.name(), value, expected, matches);
       if (!matches) {
         return false;
@@ -236,7 +236,11 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
   public boolean shows(ModelState state, Map<String, TlaValue> variables) {
     SortedMap<Place, LoggedValue> seen = new TreeMap<>();
     variables.forEach((name, value) -> seen.put(Place.parse(name), LoggedValue.of(value)));
-    boolean agrees = seen.isEmpty() || observations.agree(places.resolve(seen), state.bounded());
+    boolean agrees =
+        seen.isEmpty()
+            || observations.agree(
+                declared.wildcard().mask(places.resolve(seen), space.values(state)),
+                state.bounded());
     space
         .values(state)
         .forEach(

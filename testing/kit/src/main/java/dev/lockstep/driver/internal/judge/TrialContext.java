@@ -6,6 +6,7 @@ import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.driver.internal.Wildcard;
 import dev.lockstep.driver.internal.binding.OfferedSteps;
 import dev.lockstep.driver.internal.binding.UntoldChoices;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
@@ -438,6 +439,10 @@ public final class TrialContext {
     leftOut.merge(action, 1L, Long::sum);
   }
 
+  Wildcard wildcard() {
+    return declared.wildcard();
+  }
+
   DefinedPlaces places() {
     return places;
   }
@@ -517,7 +522,8 @@ public final class TrialContext {
       return true;
     }
     Map<String, TlaValue> there = space.values(state);
-    for (Map.Entry<Place, LoggedValue> entry : seen.entrySet()) {
+    SortedMap<Place, LoggedValue> compared = wildcard().mask(seen, there);
+    for (Map.Entry<Place, LoggedValue> entry : compared.entrySet()) {
       Place place = entry.getKey();
       TlaValue value = there.get(place.variable());
       if (place.path().isEmpty() && value != null) {
@@ -525,7 +531,7 @@ public final class TrialContext {
           return false;
         }
       } else {
-        return observations.agree(seen, state.bounded());
+        return observations.agree(compared, state.bounded());
       }
     }
     state.recordFitting(seen);
@@ -552,7 +558,8 @@ public final class TrialContext {
 
   /** Returns the differences between a state and the observed values. */
   public List<Difference> differences(SortedMap<Place, LoggedValue> seen, SpecState state) {
-    return observations.differences(seen, state);
+    return observations.differences(
+        wildcard().token().isEmpty() ? seen : wildcard().mask(seen, state.values()), state);
   }
 
   /** Returns the calls that the spec allows in a state, ignoring the model's bounds. */

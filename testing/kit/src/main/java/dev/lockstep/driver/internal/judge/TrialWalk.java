@@ -3,6 +3,7 @@ package dev.lockstep.driver.internal.judge;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.TypedSteps;
+import dev.lockstep.driver.internal.Wildcard;
 import dev.lockstep.driver.internal.code.CodeFailure;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.CodeUnderTest.Answer;
@@ -422,8 +423,9 @@ public final class TrialWalk {
   }
 
   private Exchange read(ActionCall asked, ActionRules rules, Answer answer) throws SpecException {
+    Wildcard wildcard = context.wildcard();
     if (answer.reply() != Reply.TAKEN || rules.outputs().isEmpty()) {
-      return new Exchange(asked, rules, answer.reply(), List.of(), answer.state());
+      return new Exchange(asked, rules, answer.reply(), List.of(), answer.state(), wildcard);
     }
     TypedSteps driver = code.typed().orElseThrow();
     Set<ActionCall> allowed = allowed();
@@ -438,13 +440,16 @@ public final class TrialWalk {
                   .toList());
     }
     ActionCall call =
-        ReturnedValues.complete(asked, rules, driver.returned(), allowed, context.model().spec());
-    Exchange result = new Exchange(call, rules, Reply.TAKEN, driver.returned(), answer.state());
+        ReturnedValues.complete(
+            asked, rules, driver.returned(), allowed, context.model().spec(), wildcard);
+    Exchange result =
+        new Exchange(call, rules, Reply.TAKEN, driver.returned(), answer.state(), wildcard);
     if (!driver.mayHaveRefused() || possible().after(result).hasSoundState()) {
       return result;
     }
     // A driver may name a value for null only for the sake of its variables, so null can refuse.
-    Exchange refusal = new Exchange(asked, rules, Reply.REFUSED, List.of(), answer.state());
+    Exchange refusal =
+        new Exchange(asked, rules, Reply.REFUSED, List.of(), answer.state(), wildcard);
     boolean isFree =
         !allowed.contains(call)
             && context.freedom().mayRefuse().containsKey(call.name())
@@ -752,7 +757,8 @@ public final class TrialWalk {
             new ActionRules(List.of(), true, true, false),
             Reply.TAKEN,
             List.of(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            Wildcard.NONE);
     List<Candidate> inside = from.after(unobserved).candidates();
     return inside.isEmpty() ? from.copy(LAST_STEP).after(unobserved).candidates() : inside;
   }
