@@ -25,6 +25,11 @@ public final class SourceDigest {
   private static final Pattern FOR_TRANSLATOR =
       Pattern.compile("--(algorithm|fair)|PlusCal|TRANSLATION");
 
+  /** Loads the charset only if a text has an invalid byte. */
+  private static final class StoredEncoding {
+    static final Charset CHARSET = Charset.forName("windows-1252");
+  }
+
   private final String text;
   private final boolean hasAlgorithm;
   private final StringBuilder result = new StringBuilder();
@@ -58,7 +63,7 @@ public final class SourceDigest {
       int invalid = characters[at] - TextInput.INVALID_BYTE_OFFSET;
       if (invalid >= 0x80 && invalid <= 0xff) {
         char stored =
-            new String(new byte[] {(byte) invalid}, Charset.forName("windows-1252")).charAt(0);
+            new String(new byte[] {(byte) invalid}, StoredEncoding.CHARSET).charAt(0);
         characters[at] = stored == '\uFFFD' ? (char) invalid : stored;
       }
     }

@@ -16,6 +16,7 @@ import java.nio.charset.CoderResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -81,31 +82,38 @@ public final class TextInput {
   }
 
   /**
-   * Returns the text without its byte-order mark. Each byte that is not {@linkplain #isValid valid}
-   * becomes a character for private use, so that different bytes stay different. The caller must
-   * reject such bytes wherever they matter.
+   * A text without its byte-order mark.
+   *
+   * @param invalid the indices of the characters that stand for invalid bytes
+   */
+  public record Decoded(String text, BitSet invalid) {}
+
+  /**
+   * Returns the text without its byte-order mark. Each invalid byte becomes a character for private
+   * use, so that different bytes stay different. Wherever such bytes matter, the caller must reject
+   * them by means of {@link #decodeWithErrors}.
    */
   public static String decode(byte[] bytes) throws UnsupportedFormException {
+    return decodeWithErrors(bytes).text();
+  }
+
+  /** Returns the result of {@link #decode}, with the places of the invalid bytes. */
+  public static Decoded decodeWithErrors(byte[] bytes) throws UnsupportedFormException {
     CharsetDecoder decoder = charsetOf(bytes).newDecoder();
     ByteBuffer unread = ByteBuffer.wrap(bytes);
     CharBuffer text = CharBuffer.allocate(bytes.length);
+    BitSet invalid = new BitSet();
     CoderResult result = decoder.decode(unread, text, /* endOfInput= */ true);
     while (result.isError()) {
       for (int i = 0; i < result.length(); i++) {
+        invalid.set(text.position());
         text.put((char) (INVALID_BYTE_OFFSET + Byte.toUnsignedInt(unread.get())));
       }
       result = decoder.decode(unread, text, /* endOfInput= */ true);
     }
-    return withoutMarks(text.flip().toString());
-  }
-
-  /** Returns whether all bytes are valid in their encoding. */
-  public static boolean isValid(byte[] bytes) throws UnsupportedFormException {
-    CharBuffer text = CharBuffer.allocate(bytes.length);
-    return !charsetOf(bytes)
-        .newDecoder()
-        .decode(ByteBuffer.wrap(bytes), text, /* endOfInput= */ true)
-        .isError();
+    int end = text.position();
+    String unmarked = withoutMarks(text.flip().toString());
+    return new Decoded(unmarked, invalid.get(end - unmarked.length(), end));
   }
 
   /**
@@ -164,6 +172,14 @@ public final class TextInput {
     return charset.equals(UTF_8)
         ? Optional.empty()
         : Optional.of(new Utf8ConvertingStream(new PrefixedStream(head, length, rest), charset));
+  }
+
+  /**
+   * Returns a stream of UTF-8 without the byte-order marks at the start of its lines. A file that
+   * was joined from several files may have one for each part.
+   */
+  public static InputStream withoutMarks(InputStream utf8) {
+    return new UnmarkedStream(utf8);
   }
 
   /** A tool that converts a text with a byte-order mark may add a second mark. */

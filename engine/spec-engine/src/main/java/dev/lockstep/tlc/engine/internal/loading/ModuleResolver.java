@@ -99,10 +99,10 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
    * string in a valid file. Such bytes are harmless in a comment.
    */
   private void checkEncodingOfStrings(String file, byte[] bytes) throws IOException {
-    if (!TextInput.isValid(bytes)) {
-      String text = new String(bytes, TextInput.charsetOf(bytes));
-      StringsAndComments parts = new StringsAndComments(ModuleText.withoutSurroundings(text));
-      int invalid = parts.firstInString('\uFFFD');
+    TextInput.Decoded decoded = TextInput.decodeWithErrors(bytes);
+    if (!decoded.invalid().isEmpty()) {
+      var parts = new StringsAndComments(ModuleText.withoutSurroundings(decoded.text()));
+      int invalid = parts.firstInString(decoded.invalid());
       if (invalid >= 0) {
         textWarnings.add(
             ResultCode.GUESSED_ENCODING.with(

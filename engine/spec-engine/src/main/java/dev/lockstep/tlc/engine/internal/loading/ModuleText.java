@@ -45,12 +45,14 @@ final class ModuleText {
                         later.group(1).length() < first.group(1).length() ? later : first));
   }
 
-  /** Removes the text around a module, which the parser ignores, but keeps the line numbers. */
+  /** Blanks the text around a module, which the parser ignores. The module keeps its offsets. */
   static String withoutSurroundings(String file) {
     Matcher header = HEADER.matcher(file);
     int end = file.lastIndexOf("====");
     return header.find() && end > header.start()
-        ? file.substring(0, header.start()).replaceAll(".+", "")
+        ? Pattern.compile(".+")
+                .matcher(file.substring(0, header.start()))
+                .replaceAll(line -> " ".repeat(line.group().length()))
             + file.substring(header.start(), end)
         : file;
   }

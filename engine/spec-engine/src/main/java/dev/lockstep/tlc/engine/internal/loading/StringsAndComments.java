@@ -56,12 +56,9 @@ final class StringsAndComments {
     return unclosed;
   }
 
-  /**
-   * Returns the offset of the first occurrence of a character inside a string, or -1 if there is
-   * none.
-   */
-  int firstInString(char wanted) {
-    return inString.stream().filter(at -> text.charAt(at) == wanted).findFirst().orElse(-1);
+  /** Returns the first of some offsets that is inside a string, or -1 if there is none. */
+  int firstInString(BitSet offsets) {
+    return offsets.stream().filter(inString::get).findFirst().orElse(-1);
   }
 
   /** Returns the line number of an offset, starting at 1. */

@@ -56,26 +56,28 @@ final class DataFiles {
     if (zero >= 0) {
       throw OperandValues.error(
           "%s:%d: the line contains a zero byte: the file is binary, is damaged, or mixes encodings"
-              .formatted(file, text.substring(0, zero + 1).lines().count()));
+              .formatted(file, lineOf(text, zero)));
     }
     return text;
   }
 
   private static String decode(Path file, byte[] bytes) {
     try {
-      if (!TextInput.isValid(bytes)) {
-        String text = new String(bytes, TextInput.charsetOf(bytes));
+      TextInput.Decoded decoded = TextInput.decodeWithErrors(bytes);
+      int invalid = decoded.invalid().nextSetBit(0);
+      if (invalid >= 0) {
         throw OperandValues.error(
             "%s:%d: the line is not in %s: save the file as UTF-8"
-                .formatted(
-                    file,
-                    text.substring(0, text.indexOf('\uFFFD') + 1).lines().count(),
-                    TextInput.charsetOf(bytes)));
+                .formatted(file, lineOf(decoded.text(), invalid), TextInput.charsetOf(bytes)));
       }
-      return TextInput.decode(bytes);
+      return decoded.text();
     } catch (TextInput.UnsupportedFormException e) {
       throw OperandValues.error(file + ": " + e.getMessage());
     }
+  }
+
+  private static long lineOf(String text, int index) {
+    return text.substring(0, index + 1).lines().count();
   }
 
   /** Creates the folder of a file, unless the spec writes only to temporary copies. */
