@@ -42,6 +42,10 @@ public record Operation(
     return number;
   }
 
+  /**
+   * Returns whether both stand for the same call. The key, the outcome and the times are not
+   * compared, because a check may change them in its copy of an operation.
+   */
   @Override
   public boolean equals(Object other) {
     return other instanceof Operation operation

@@ -210,6 +210,21 @@ class HistoryReaderTest {
   }
 
   @Test
+  void each_part_of_a_joined_log_may_have_a_byte_order_mark() throws Exception {
+    for (String event :
+        List.of(
+            "{\"process\":%d,\"type\":\"invoke\",\"f\":\"read\"}\n",
+            "{:process %d, :type :invoke, :f :read, :value nil}\n", "%d\t:invoke\t:read\tnil\n")) {
+      String first = event.formatted(0);
+      String second = event.formatted(1);
+
+      assertThat(TestHistories.read("\uFEFF" + first + "\uFEFF" + second))
+          .isEqualTo(TestHistories.read(first + second))
+          .satisfies(history -> assertThat(history.operations()).hasSize(2));
+    }
+  }
+
+  @Test
   void a_byte_order_mark_is_skipped() throws Exception {
     String edn = "{:process 0, :type :invoke, :f :read, :value nil}";
     for (String first : List.of(INVOKE, edn, "[" + INVOKE + "]", "[" + edn + "]")) {

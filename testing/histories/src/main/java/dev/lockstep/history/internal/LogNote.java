@@ -59,6 +59,20 @@ public record LogNote(Kind kind, ResultCode code, String text, int[] numbers) {
   }
 
   @Override
+  public boolean equals(Object other) {
+    return other instanceof LogNote note
+        && note.kind == kind
+        && note.code == code
+        && note.text.equals(text)
+        && Arrays.equals(note.numbers, numbers);
+  }
+
+  @Override
+  public int hashCode() {
+    return text.hashCode();
+  }
+
+  @Override
   public String toString() {
     return kind + " " + Arrays.toString(numbers) + ": " + text;
   }

@@ -42,15 +42,14 @@ public record History(
     return new History(name, operations, notes, faults);
   }
 
-  /**
-   * Returns whether another reading has the same operations, whatever its notes are. This also
-   * compares the components that {@link Operation#equals} omits.
-   */
+  /** Also compares the components of the operations that {@link Operation#equals} omits. */
   @Override
   public boolean equals(Object other) {
     return other instanceof History history
         && history.name.equals(name)
         && history.operations.equals(operations)
+        && history.notes.equals(notes)
+        && history.faults.equals(faults)
         && IntStream.range(0, operations.size())
             .allMatch(i -> agreeOtherwise(operations.get(i), history.operations.get(i)));
   }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.internal.input.HistoryException;
+import dev.lockstep.history.internal.log.HistoryLimits.LimitExceededException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -23,14 +24,42 @@ final class JsonEventReader {
       JsonFactory.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .disable(JsonFactory.Feature.CHARSET_DETECTION)
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNestingDepth(HistoryLimits.MAX_NESTING_DEPTH)
-                  .maxNumberLength(HistoryLimits.MAX_NUMBER_LENGTH)
-                  .maxStringLength(HistoryLimits.MAX_STRING_LENGTH)
-                  .maxNameLength(HistoryLimits.MAX_STRING_LENGTH)
-                  .build())
+          .streamReadConstraints(new Limits())
           .build();
+
+  /** Tells which limit was exceeded, since the parser's own exception is the same for all. */
+  private static final class Limits extends StreamReadConstraints {
+    private static final long serialVersionUID = 1L;
+
+    Limits() {
+      super(
+          HistoryLimits.MAX_NESTING_DEPTH,
+          DEFAULT_MAX_DOC_LEN,
+          HistoryLimits.MAX_NUMBER_LENGTH,
+          HistoryLimits.MAX_STRING_LENGTH,
+          HistoryLimits.MAX_STRING_LENGTH,
+          DEFAULT_MAX_TOKEN_COUNT);
+    }
+
+    @Override
+    public void validateNestingDepth(int depth) {
+      if (depth > getMaxNestingDepth()) {
+        throw new LimitExceededException(HistoryLimits.TOO_DEEP);
+      }
+    }
+
+    @Override
+    public void validateIntegerLength(int length) {
+      if (length > getMaxNumberLength()) {
+        throw new LimitExceededException(HistoryLimits.NUMBER_TOO_LONG);
+      }
+    }
+
+    @Override
+    public void validateFPLength(int length) {
+      validateIntegerLength(length);
+    }
+  }
 
   /** The prefixes of the parser's error messages that indicate a truncated line. */
   private static final List<String> TRUNCATION_MESSAGES =
@@ -75,8 +104,13 @@ final class JsonEventReader {
     JsonEventReader events = new JsonEventReader(file, parser, builder);
     try {
       events.readEvents();
+    } catch (LimitExceededException e) {
+      throw new HistoryException(
+          file, events.eventLine, String.valueOf(e.getMessage()), HistoryLimits.HINT);
     } catch (StreamConstraintsException e) {
-      throw new HistoryException(file, events.eventLine, limitMessage(e), HistoryLimits.HINT);
+      // Only the limits on strings and names are left to the parser.
+      throw new HistoryException(
+          file, events.eventLine, HistoryLimits.TEXT_TOO_LONG, HistoryLimits.HINT);
     } catch (NumberFormatException e) {
       throw events.numberTooLarge();
     } catch (JsonProcessingException e) {
@@ -105,17 +139,6 @@ final class JsonEventReader {
                   + PARSER_ADVICE.matcher(e.getOriginalMessage()).replaceFirst(""),
           HINT);
     }
-  }
-
-  /** Jackson names the limit only in its message. */
-  private static String limitMessage(StreamConstraintsException e) {
-    String message = e.getOriginalMessage();
-    if (message.startsWith("Document nesting")) {
-      return HistoryLimits.TOO_DEEP;
-    }
-    return message.startsWith("Number")
-        ? HistoryLimits.NUMBER_TOO_LONG
-        : HistoryLimits.TEXT_TOO_LONG;
   }
 
   /**

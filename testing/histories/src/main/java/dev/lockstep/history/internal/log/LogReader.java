@@ -19,9 +19,6 @@ import java.util.zip.ZipException;
 /** Detects the format of a log, and reads it. */
 public final class LogReader {
 
-  /** The byte order mark, which some editors put at the start of a file. */
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   /**
    * The number of bytes examined to detect the format: enough to skip leading blank lines and
    * comments.
@@ -81,7 +78,7 @@ public final class LogReader {
       throw cutOff(name);
     }
     try {
-      read(name, new BufferedInputStream(utf8, LOOK_AHEAD), builder);
+      read(name, new BufferedInputStream(TextInput.withoutMarks(utf8), LOOK_AHEAD), builder);
     } catch (HistoryException e) {
       if (!utf8.isTruncated() || !builder.isEmpty()) {
         throw e;
@@ -110,11 +107,6 @@ public final class LogReader {
           "this file is UTF-32 without a byte-order mark, or begins with zero bytes as after a"
               + " truncation",
           ENCODINGS);
-    }
-    // A tool that converts a text with a mark may add a second one.
-    while (start.startsWith(BYTE_ORDER_MARK)) {
-      start = start.substring(1);
-      input.skipNBytes(BYTE_ORDER_MARK.getBytes(StandardCharsets.UTF_8).length);
     }
     if (isJson(start)) {
       JsonEventReader.read(name, new LogInput(new PlainJsonLines(input, builder).read()), builder);
