@@ -1,5 +1,11 @@
 package dev.lockstep.simulation.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import dev.lockstep.history.Keys;
+import dev.lockstep.history.internal.log.LogReader;
+import java.io.ByteArrayInputStream;
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.history.internal.input.History;
@@ -80,6 +86,25 @@ class PromisesTest {
           .as("%s under seed %d", row.group(), SEED)
           .containsExactly(row.group(4), row.group(5));
     }
+  }
+
+  @Test
+  void a_history_without_a_read_is_passed_over_but_no_other_doubt_is() throws Exception {
+    String write =
+        """
+        {"process":0,"type":"invoke","f":"write","value":1}
+        {"process":0,"type":"ok","f":"write","value":1}
+        """;
+    String writeWithKey = write.replace("\"f\"", "\"key\":\"x\",\"f\"");
+
+    assertThat(LINEARIZABLE.broken(read(write))).isEmpty();
+    assertThatIllegalStateException()
+        .isThrownBy(() -> LINEARIZABLE.broken(read(write + writeWithKey)))
+        .withMessageContaining("[mixed-keys]");
+  }
+
+  private static History read(String log) throws Exception {
+    return LogReader.read("log", new ByteArrayInputStream(log.getBytes(UTF_8)), Keys.FIELD);
   }
 
   private static Subject<?> subject(MatchResult row) {

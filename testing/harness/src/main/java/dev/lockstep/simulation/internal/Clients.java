@@ -1,5 +1,9 @@
 package dev.lockstep.simulation.internal;
 
+import dev.lockstep.common.internal.result.Assessment;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.conformance.Transition;
 import dev.lockstep.conformance.World;
 import dev.lockstep.history.internal.check.HistoryRequest;
@@ -121,7 +125,8 @@ public final class Clients<M> {
    * Returns the guarantee that a history violates, if there is one.
    *
    * @throws HistoryException if the history does not fit the model
-   * @throws IllegalStateException if the search for an order runs out of its budget
+   * @throws IllegalStateException if the search for an order runs out of its budget, or if
+   *     the result is in doubt for another reason than that no read completed
    */
   public Optional<String> broken(History history) throws HistoryException, InterruptedException {
     return judge.broken(history);
@@ -132,16 +137,28 @@ public final class Clients<M> {
   }
 
   private static Optional<String> violated(String guarantee, HistoryResult result) {
-    // A run in which no read completes shows nothing, but it is only one of many random runs.
-    if (result.assessment().isWithheld()) {
-      return Optional.empty();
-    }
-    return switch (result.assessment().verdict()) {
+    Assessment assessment = result.assessment();
+    return switch (assessment.verdict()) {
       case HOLDS -> Optional.empty();
       case VIOLATED -> Optional.of(guarantee);
-      case INCONCLUSIVE ->
-          throw new IllegalStateException(
-              "the history of " + result.name() + " is too hard to judge: simulate fewer clients");
+      case INCONCLUSIVE -> {
+        // A run in which no read completes shows nothing, but it is only one of many random runs.
+        List<String> doubts =
+            assessment.warnings().stream()
+                .filter(Strictness.DEFAULT::rejects)
+                .filter(doubt -> !doubt.is(ResultCode.NOTHING_OBSERVED))
+                .map(Diagnostic::tagged)
+                .toList();
+        if (assessment.isWithheld() && doubts.isEmpty()) {
+          yield Optional.empty();
+        }
+        throw new IllegalStateException(
+            "the history of "
+                + result.name()
+                + (assessment.isWithheld()
+                    ? " cannot be judged: " + String.join("; ", doubts)
+                    : " is too hard to judge: simulate fewer clients"));
+      }
     };
   }
 }
