@@ -231,8 +231,10 @@ public final class PathsCommand implements Callable<Integer> {
     }
     output.line(
         output.style().strong(model.name())
-            + "  %s states, %s steps"
-                .formatted(TextFormats.number(graph.states()), TextFormats.number(graph.edges())));
+            + "  %s, %s"
+                .formatted(
+                    TextFormats.count(graph.states(), "state"),
+                    TextFormats.count(graph.edges(), "step")));
     WarningPrinter.print(output, "", assessment.taggedWarnings());
     lines(covering).forEach(line -> output.line("  " + line));
     written().ifPresent(file -> output.line("  written to " + file));

@@ -110,14 +110,14 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
       String repeatCommand) {
     RunResult<M> result = film.result();
     output.line(
-        "%s: %s; run %d under seed %d: %s after %s steps and %s ms"
+        "%s: %s; run %d under seed %d: %s after %s and %s ms"
                 .formatted(
                     output.style().strong(protocol),
                     assessment.toShortText(output.style()),
                     number(),
                     seed,
                     SimulationText.outcome(subject, result.outcome()),
-                    TextFormats.number(result.steps()),
+                    TextFormats.count(result.steps(), "step"),
                     TextFormats.number(Math.round(result.micros() / 1000.0)))
             + assessment.reasonTag());
     WarningPrinter.print(output, "", assessment.taggedWarnings());

@@ -52,13 +52,13 @@ final class SimulationText {
     Summary<M> summary = report.summary();
     TextStyle style = output.style();
     output.line(
-        "%s: %s; %s under seed %d, %s steps"
+        "%s: %s; %s under seed %d, %s"
                 .formatted(
                     style.strong(report.protocol()),
                     assessment.toShortText(style),
                     TextFormats.count(summary.runs(), "run"),
                     report.campaign().seed(),
-                    TextFormats.number(summary.steps()))
+                    TextFormats.count(summary.steps(), "step"))
             + assessment.reasonTag());
     WarningPrinter.print(output, "", assessment.taggedWarnings());
     output.line("  outcomes  " + outcomes(report));
@@ -84,10 +84,10 @@ final class SimulationText {
     }
     if (summary.unfinished() > 0) {
       output.line(
-          "  stopped   %s runs at the limit of %s steps (--budget-steps)"
+          "  stopped   %s at the limit of %s (--budget-steps)"
               .formatted(
-                  TextFormats.number(summary.unfinished()),
-                  TextFormats.number(report.campaign().simulation().maxSteps())));
+                  TextFormats.count(summary.unfinished(), "run"),
+                  TextFormats.count(report.campaign().simulation().maxSteps(), "step")));
     }
     summary.first().ifPresent(first -> showViolation(report, first));
   }
@@ -147,7 +147,7 @@ final class SimulationText {
     output.line("  runs with a violation: " + counts(report.summary().violations()));
     List<String> last = SimulationReport.lastSteps(violation.shortLines());
     if (last.size() < violation.shortLines().size()) {
-      output.line("  ... " + (violation.shortLines().size() - last.size()) + " steps before");
+      output.line("  ... " + TextFormats.count(violation.shortLines().size() - last.size(), "step") + " before");
     }
     // The times are padded to fit hours, but most runs end within a second, so strip the padding.
     String.join("\n", last).stripIndent().lines().forEach(this::showStep);
