@@ -186,6 +186,7 @@ final class ManualTest {
     builder.environment().remove("JAVA_TOOL_OPTIONS");
     Process process = builder.start();
     boolean ended = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+    process.descendants().forEach(ProcessHandle::destroy);
     process.destroy();
     String output = Files.readString(printed, StandardCharsets.UTF_8).replace(temporary, "/tmp/");
     softly.assertThat(ended).as("%s ends%n%s", location, output).isTrue();

@@ -1,20 +1,19 @@
 package dev.lockstep.simulation.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import dev.lockstep.history.Keys;
-import dev.lockstep.history.internal.log.LogReader;
-import java.io.ByteArrayInputStream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.lockstep.history.Keys;
 import dev.lockstep.history.internal.input.History;
 import dev.lockstep.history.internal.input.HistoryException;
+import dev.lockstep.history.internal.log.LogReader;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.session.Guarantee;
 import dev.lockstep.history.session.VersionOrder;
 import dev.lockstep.testing.Level;
 import dev.lockstep.testing.ProtocolTest;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 

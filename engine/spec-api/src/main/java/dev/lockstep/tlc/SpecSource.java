@@ -120,7 +120,8 @@ public record SpecSource(String module, List<Path> directories, String configNam
   /** Returns whether a file is in UTF-8, the only encoding that TLC reads. */
   public static boolean isUtf8(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
-    return TextInput.charsetOf(bytes).equals(StandardCharsets.UTF_8) && TextInput.decodeWithErrors(bytes).invalid().isEmpty();
+    return TextInput.charsetOf(bytes).equals(StandardCharsets.UTF_8)
+        && TextInput.decodeWithErrors(bytes).invalid().isEmpty();
   }
 
   private static void checkHeader(Path tla, String text, String module) throws SpecException {

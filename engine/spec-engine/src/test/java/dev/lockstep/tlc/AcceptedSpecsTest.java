@@ -99,7 +99,8 @@ class AcceptedSpecsTest {
   @Test
   void an_invalid_byte_is_located_after_text_before_the_header() throws Exception {
     String title = "Caf\u00e9 \"\u00e9\" and a long title\n";
-    String module = title + TestSpecs.COUNTER.replace("====", "ASSUME \"a\" # \"b\" \\* \u00e9\n====");
+    String module =
+        title + TestSpecs.COUNTER.replace("====", "ASSUME \"a\" # \"b\" \\* \u00e9\n====");
     int line = (int) module.substring(0, module.indexOf("ASSUME \"a") + 1).lines().count();
 
     assertThat(warnings(module, CONFIG, StandardCharsets.ISO_8859_1)).isEmpty();

@@ -62,8 +62,7 @@ public final class SourceDigest {
     for (int at = 0; at < characters.length; at++) {
       int invalid = characters[at] - TextInput.INVALID_BYTE_OFFSET;
       if (invalid >= 0x80 && invalid <= 0xff) {
-        char stored =
-            new String(new byte[] {(byte) invalid}, StoredEncoding.CHARSET).charAt(0);
+        char stored = new String(new byte[] {(byte) invalid}, StoredEncoding.CHARSET).charAt(0);
         characters[at] = stored == '\uFFFD' ? (char) invalid : stored;
       }
     }

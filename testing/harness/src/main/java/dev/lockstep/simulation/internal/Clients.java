@@ -125,8 +125,8 @@ public final class Clients<M> {
    * Returns the guarantee that a history violates, if there is one.
    *
    * @throws HistoryException if the history does not fit the model
-   * @throws IllegalStateException if the search for an order runs out of its budget, or if
-   *     the result is in doubt for another reason than that no read completed
+   * @throws IllegalStateException if the search for an order runs out of its budget, or if the
+   *     result is in doubt for another reason than that no read completed
    */
   public Optional<String> broken(History history) throws HistoryException, InterruptedException {
     return judge.broken(history);

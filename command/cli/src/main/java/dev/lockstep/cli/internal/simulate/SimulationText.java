@@ -147,7 +147,10 @@ final class SimulationText {
     output.line("  runs with a violation: " + counts(report.summary().violations()));
     List<String> last = SimulationReport.lastSteps(violation.shortLines());
     if (last.size() < violation.shortLines().size()) {
-      output.line("  ... " + TextFormats.count(violation.shortLines().size() - last.size(), "step") + " before");
+      output.line(
+          "  ... "
+              + TextFormats.count(violation.shortLines().size() - last.size(), "step")
+              + " before");
     }
     // The times are padded to fit hours, but most runs end within a second, so strip the padding.
     String.join("\n", last).stripIndent().lines().forEach(this::showStep);

@@ -23,7 +23,9 @@ class TextInputTest {
         read.write(buffer, 1, count);
       }
 
-      assertThat(read.toString(UTF_8)).as("size %d", size).isEqualTo("a\nb\uFEFF\n\uFEFC\n\uFF01\n");
+      assertThat(read.toString(UTF_8))
+          .as("size %d", size)
+          .isEqualTo("a\nb\uFEFF\n\uFEFC\n\uFF01\n");
     }
   }
 
