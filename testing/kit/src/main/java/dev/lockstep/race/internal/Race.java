@@ -99,7 +99,7 @@ public final class Race<S> {
 
   /** Returns the number of schedules for a scenario that has this many conflicting steps. */
   static int length(int conflicts, int effort) {
-    return conflicts + (2 + conflicts / 4) * 2 * effort;
+    return conflicts + 4 + (1 + conflicts / 4) * effort;
   }
 
   private Report replay(Scenario scenario) {

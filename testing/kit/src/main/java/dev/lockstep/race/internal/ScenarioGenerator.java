@@ -199,7 +199,11 @@ final class ScenarioGenerator<S> {
         state = effect(state, earlier).target();
       }
       S source = state;
-      ActionCall call = cheapest(offer(source), each -> pair(source, each, rival).rank());
+      // Many bugs need two threads that do the same, or one that does it twice.
+      ActionCall call =
+          oneIn(3)
+              ? any(thread.isEmpty() ? any(threads.subList(0, 2)) : thread)
+              : cheapest(offer(source), each -> pair(source, each, rival).rank());
       if (call != null) {
         thread.add(at, call);
         if (!request.allows(threads)) {

@@ -91,10 +91,10 @@ final class ScenarioTask implements Task {
       threads.add(start("thread " + number, () -> call(caller, driver, number, calls)));
     }
     boolean hasEnded = join(threads, program.timeoutMillis());
+    Simulation.endSurvey();
     if (hasEnded && !scenario.after().isEmpty()) {
       // These calls may block too.
       Thread last = start("after", () -> call(caller, driver, Scenario.AFTER, scenario.after()));
-      threads.add(last);
       hasEnded = join(List.of(last), program.timeoutMillis());
     }
     Map<String, TlaValue> variables = Map.of();

@@ -28,6 +28,7 @@ final class Conflicts {
   private final Map<Long, List<Access>> pending = new HashMap<>();
 
   private int steps;
+  private boolean isStopped;
 
   private record Start(int parent, int step) {}
 
@@ -64,12 +65,17 @@ final class Conflicts {
     return !one.onlyReads() || !other.onlyReads();
   }
 
+  /** Ignores all later steps. */
+  void stop() {
+    isStopped = true;
+  }
+
   void recordStart(SimulatedThread parent, SimulatedThread child) {
     starts.put(child.index, new Start(parent.index, steps));
   }
 
   void recordStep(SimulatedThread thread, Site site, long location) {
-    if (++steps > MAX_STEPS) {
+    if (++steps > MAX_STEPS || isStopped) {
       return;
     }
     Point point =

@@ -195,6 +195,14 @@ public final class Simulation {
     self.scheduler.point(self, Site.BETWEEN_CALLS, null);
   }
 
+  /** Leaves the later steps out of the run's survey, because no earlier step can follow them. */
+  public static void endSurvey() {
+    Conflicts conflicts = Hooks.self().scheduler.run.conflicts;
+    if (conflicts != null) {
+      conflicts.stop();
+    }
+  }
+
   /** Describes the threads that wait, with their stacks. A line break precedes each. */
   public static String describeWaits() {
     return new WaitGraph(Hooks.self().scheduler).describeWaitingThreads();
