@@ -1,5 +1,6 @@
 package dev.lockstep.race.internal;
 
+import java.util.stream.Stream;
 import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.tlc.internal.spec.ActionCall;
@@ -36,6 +37,12 @@ final class ScenarioGenerator<S> {
   private static final int PAIRS_PER_STATE = 4;
   private static final int DRAWS_PER_CALL = 3;
   private static final int MAX_COMPARED_STATES = 4;
+
+  /**
+   * The threads with which every kind of conflict between two calls a and b is tried. Many bugs,
+   * such as a lost wake-up, need two threads that do the same, and one that does it twice.
+   */
+  private static final List<String> REPETITIONS = List.of("a a bb", "aa b b", "a a b", "a b b");
 
   private final CallSpec<S> spec;
   private final RaceRequest request;
@@ -96,7 +103,13 @@ final class ScenarioGenerator<S> {
     if (prefix == null || core == null) {
       return Optional.empty();
     }
-    kinds.merge(core.kind(), 1, Integer::sum);
+    int visit = kinds.merge(core.kind(), 1, Integer::sum);
+    if (core.rank() == 0 && visit % 2 == 0 && visit / 2 <= REPETITIONS.size()) {
+      List<List<ActionCall>> threads = repeated(core, REPETITIONS.get(visit / 2 - 1));
+      if (request.allows(threads)) {
+        return complete(prefix, threads);
+      }
+    }
     int size = 2 + random.nextInt(Math.min(level, MAX_CALLS_IN_THREADS - 2) + 1);
     return complete(prefix, threads(prefix, core, size));
   }
@@ -181,6 +194,14 @@ final class ScenarioGenerator<S> {
         step.outcome(), step.target(), !spec.view(step.target()).equals(spec.view(state)));
   }
 
+  private static List<List<ActionCall>> repeated(Pair core, String pattern) {
+    return Stream.of(pattern.split(" "))
+        .map(
+            thread ->
+                thread.chars().mapToObj(call -> call == 'a' ? core.first() : core.second()).toList())
+        .toList();
+  }
+
   /** Adds calls to the core, each of which is likely to conflict with one of another thread. */
   private List<List<ActionCall>> threads(Prefix<S> prefix, Pair core, int size) {
     List<List<ActionCall>> threads = new ArrayList<>();
@@ -199,10 +220,9 @@ final class ScenarioGenerator<S> {
         state = effect(state, earlier).target();
       }
       S source = state;
-      // Many bugs need two threads that do the same, or one that does it twice.
       ActionCall call =
-          oneIn(3)
-              ? any(thread.isEmpty() ? any(threads.subList(0, 2)) : thread)
+          oneIn(4)
+              ? any(any(threads.subList(0, 2)))
               : cheapest(offer(source), each -> pair(source, each, rival).rank());
       if (call != null) {
         thread.add(at, call);
