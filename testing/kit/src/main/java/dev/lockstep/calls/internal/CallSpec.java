@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A sequential specification of the calls of a driver. A call has only the arguments that the
@@ -30,6 +31,13 @@ public interface CallSpec<S> extends AutoCloseable {
 
   /** Returns the calls that are worth making in a state, enabled or not, in a fixed order. */
   List<ActionCall> calls(S state);
+
+  /** Returns the names of the calls of all states. */
+  default Set<String> actions() {
+    Set<String> names = new TreeSet<>();
+    calls(initialStates().getFirst()).forEach(call -> names.add(call.name()));
+    return names;
+  }
 
   /** Returns the steps of a call. Without any it is disabled, and has to refuse or to block. */
   List<Step<S>> steps(S state, ActionCall call);

@@ -17,9 +17,11 @@ import dev.lockstep.tlc.Verdict;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
@@ -31,6 +33,8 @@ public final class Race<S> {
 
   /** The limit on the schedules of a drawn scenario, so that a replay runs at least as many. */
   private static final int MAX_SCENARIO_SCHEDULES = RaceRequest.DEFAULT_SCRIPT_SCHEDULES / 2;
+
+  private static final int FIRST_ROUND_SCHEDULES = 2_000;
 
   /** A JVM with the scheduler. */
   public interface Jvm {
@@ -54,7 +58,11 @@ public final class Race<S> {
   /** The number of schedules that each scenario has had. */
   private final Map<Scenario, Integer> tried = new HashMap<>();
 
+  /** The scenarios of this round that have had a data race. */
+  private final SequencedSet<Scenario> racy = new LinkedHashSet<>();
+
   private long schedules;
+  private long staleSchedules;
 
   public Race(CallSpec<S> spec, RaceRequest request, Jvm jvm) {
     this.spec = spec;
@@ -68,33 +76,57 @@ public final class Race<S> {
    * @throws IllegalArgumentException if the driver or the given scenario does not fit the spec
    */
   public Report run() {
+    request.exclusive().forEach(group -> requireKnown(group, spec.actions()));
     if (!request.script().isEmpty()) {
       return replay(Scenario.parse(request.script(), spec.modelValues()));
     }
     var generator = new ScenarioGenerator<>(spec, request);
-    for (int useless = 0;
-        schedules < request.schedules() && useless < MAX_USELESS_DRAWS && hasTimeLeft(); ) {
-      Scenario scenario = generator.next().orElse(null);
-      useless = scenario == null ? useless + 1 : 0;
-      if (scenario != null) {
-        int calls = scenario.threads().stream().mapToInt(List::size).sum();
-        int earlier = tried.getOrDefault(scenario, 0);
-        long left = request.schedules() - schedules;
-        Optional<Suspect> suspect =
-            test(
-                scenario,
-                conflicts ->
-                    (int)
-                        Math.min(
-                            Math.min(left, MAX_SCENARIO_SCHEDULES),
-                            Math.max(2 * earlier, length(conflicts, calls - 1))));
-        if (suspect.isPresent()) {
-          return report(suspect.get(), /* shrinks= */ true);
-        }
+    Optional<Suspect> suspect = Optional.empty();
+    // Runs with stale reads need other classes, so they are made in a few large rounds.
+    for (long end = FIRST_ROUND_SCHEDULES; suspect.isEmpty(); end *= 4) {
+      suspect =
+          testDrawn(generator, Math.min(end, request.schedules())).or(this::testWithStaleReads);
+      if (schedules < end || schedules >= request.schedules()) {
+        break;
       }
     }
-    request.exclusive().forEach(group -> requireKnown(group, generator.actions()));
-    return withoutFailure(generator.actions());
+    return suspect
+        .map(found -> report(found, /* shrinks= */ true))
+        .orElseGet(() -> withoutFailure(spec.actions()));
+  }
+
+  /** Tests drawn scenarios until the race has had the given number of schedules. */
+  private Optional<Suspect> testDrawn(ScenarioGenerator<S> generator, long end) {
+    Optional<Suspect> suspect = Optional.empty();
+    int useless = 0;
+    while (suspect.isEmpty() && schedules < end && useless++ < MAX_USELESS_DRAWS && hasTimeLeft()) {
+      Scenario scenario = generator.next().orElse(null);
+      if (scenario != null) {
+        useless = 0;
+        int effort = scenario.threads().stream().mapToInt(List::size).sum() - 1;
+        int repeated = 2 * tried.getOrDefault(scenario, 0);
+        int most = (int) Math.min(request.schedules() - schedules, MAX_SCENARIO_SCHEDULES);
+        suspect =
+            test(scenario, found -> Math.min(most, Math.max(repeated, length(found, effort))));
+      }
+    }
+    return suspect;
+  }
+
+  /** Repeats scenarios that had a data race, with up to a quarter of the race's schedules. */
+  private Optional<Suspect> testWithStaleReads() {
+    while (!racy.isEmpty() && 4 * staleSchedules <= schedules && hasTimeLeft()) {
+      Scenario scenario = racy.removeFirst();
+      ScheduleSearch search = search(scenario, /* staleReads= */ true);
+      int length = tried.getOrDefault(scenario, 0);
+      Optional<Suspect> suspect = search.run(_ -> length);
+      staleSchedules += search.schedules();
+      if (suspect.isPresent()) {
+        return suspect;
+      }
+    }
+    racy.clear();
+    return Optional.empty();
   }
 
   /** Returns the number of schedules for a scenario that has this many conflicting steps. */
@@ -112,6 +144,7 @@ public final class Race<S> {
       throw new IllegalArgumentException("this scenario cannot be run, because " + problem);
     }
     return test(scenario, _ -> (int) Math.min(Integer.MAX_VALUE, request.schedules()))
+        .or(this::testWithStaleReads)
         .map(suspect -> report(suspect, /* shrinks= */ false))
         .orElseGet(() -> withoutFailure(Set.of()));
   }
@@ -132,10 +165,13 @@ public final class Race<S> {
   }
 
   private Optional<Suspect> test(Scenario scenario, IntUnaryOperator length) {
-    ScheduleSearch search = search(scenario);
+    ScheduleSearch search = search(scenario, /* staleReads= */ false);
     Optional<Suspect> suspect = search.run(length);
     schedules += search.schedules();
     tried.merge(scenario, search.schedules(), Math::max);
+    if (search.hasDataRace()) {
+      racy.add(scenario);
+    }
     return suspect;
   }
 
@@ -143,7 +179,7 @@ public final class Race<S> {
     List<Diagnostic> warnings = new ArrayList<>(coverage.warnings(actions));
     warnings.addAll(spec.warnings());
     Assessment assessment =
-        schedules >= request.schedules() || hasTimeLeft()
+        hasTimeLeft()
             ? Assessment.of(Verdict.HOLDS, warnings).withEffects(request.strict())
             : new Assessment(
                 Verdict.INCONCLUSIVE,
@@ -172,7 +208,7 @@ public final class Race<S> {
             || first.result().fastForwarded();
     Suspect suspect = shrinks && !isDoubtful ? new ScenarioShrinker(this, first).shrink() : first;
     String misfit = suspect.runs().misfit(suspect.result());
-    if (!misfit.isEmpty() && suspect.options().surveyed()) {
+    if (!misfit.isEmpty() && suspect.options().surveyed() && !suspect.options().staleReads()) {
       // The driver also has this value if no thread is preempted.
       throw new IllegalArgumentException(misfit);
     }
@@ -216,14 +252,15 @@ public final class Race<S> {
   }
 
   private String scope() {
-    return " (%s of %s, seed %d)"
+    return " (%s of %s%s, seed %d)"
         .formatted(
             TextFormats.count(schedules, "schedule"),
             TextFormats.count(tried.size(), "scenario"),
+            staleSchedules == 0 ? "" : ", and %,d with stale reads".formatted(staleSchedules),
             request.seed());
   }
 
-  ScheduleSearch search(Scenario scenario) {
+  ScheduleSearch search(Scenario scenario, boolean staleReads) {
     byte[] program =
         programs.computeIfAbsent(
             scenario.start(),
@@ -233,7 +270,8 @@ public final class Race<S> {
                         request.factory(),
                         spec.caller(spec.initialStates().get(start)),
                         Math.max(1, request.stepTimeout().toMillis()))));
-    return new ScheduleSearch(new ScenarioRuns<>(this, scenario, program), request.seed());
+    return new ScheduleSearch(
+        new ScenarioRuns<>(this, scenario, program), request.seed(), staleReads);
   }
 
   Orders<S> orders(Scenario scenario) {

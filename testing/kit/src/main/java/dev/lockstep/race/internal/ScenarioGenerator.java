@@ -1,6 +1,5 @@
 package dev.lockstep.race.internal;
 
-import java.util.stream.Stream;
 import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.tlc.internal.spec.ActionCall;
@@ -13,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +47,6 @@ final class ScenarioGenerator<S> {
   private final RaceRequest request;
   private final SplittableRandom random;
   private final Map<List<?>, Integer> kinds = new HashMap<>();
-  private final Set<String> actions = new TreeSet<>();
   private int drawn;
 
   /** A state, and the calls that lead to it. */
@@ -75,11 +73,6 @@ final class ScenarioGenerator<S> {
     this.spec = spec;
     this.request = request;
     this.random = new SplittableRandom(request.seed());
-  }
-
-  /** Returns the actions of all calls that the spec has offered so far. */
-  Set<String> actions() {
-    return actions;
   }
 
   /** Returns the next scenario, or nothing if the drawn one must not be run. */
@@ -198,7 +191,10 @@ final class ScenarioGenerator<S> {
     return Stream.of(pattern.split(" "))
         .map(
             thread ->
-                thread.chars().mapToObj(call -> call == 'a' ? core.first() : core.second()).toList())
+                thread
+                    .chars()
+                    .mapToObj(call -> call == 'a' ? core.first() : core.second())
+                    .toList())
         .toList();
   }
 
@@ -291,7 +287,6 @@ final class ScenarioGenerator<S> {
     for (ActionCall call : spec.calls(state)) {
       groups.computeIfAbsent(call.name(), _ -> new ArrayList<>()).add(call);
     }
-    actions.addAll(groups.keySet());
     return new Offer(List.copyOf(groups.values()));
   }
 

@@ -66,7 +66,7 @@ final class ScenarioShrinker {
     if (isOver() || !tried.add(scenario) || !race.orders(scenario).problem().isEmpty()) {
       return false;
     }
-    ScheduleSearch search = race.search(scenario);
+    ScheduleSearch search = race.search(scenario, best.options().staleReads());
     // A failure that was hard to find may be as hard to find again.
     Optional<Suspect> found =
         search.run(conflicts -> Math.max(Race.length(conflicts, 1), 2 * best.position()));

@@ -131,12 +131,14 @@ final class ScenarioTask implements Task {
   /** Waits for the threads, and returns false once no call has ended within the timeout. */
   private boolean join(List<Thread> threads, long timeoutMillis) throws InterruptedException {
     for (Thread thread : threads) {
-      while (thread.isAlive()) {
-        long before = time;
+      long before;
+      // A thread that has ended is joined too, because that orders its steps before later ones.
+      do {
+        before = time;
         thread.join(timeoutMillis);
-        if (time == before && thread.isAlive()) {
-          return false;
-        }
+      } while (thread.isAlive() && time != before);
+      if (thread.isAlive()) {
+        return false;
       }
     }
     return true;

@@ -23,7 +23,7 @@ import java.util.function.IntUnaryOperator;
  */
 final class ScheduleSearch {
   /** The limit on the steps of a run. */
-  static final long MAX_STEPS = 1_000_000;
+  private static final long MAX_STEPS = 5_000_000;
 
   /** With these seeds, the threads run in the order of their numbers, and in the opposite one. */
   private static final List<Long> ORDERS = List.of(1L, 3L);
@@ -37,19 +37,27 @@ final class ScheduleSearch {
   private final List<RunOptions> conflicting = new ArrayList<>();
   private final List<RunOptions> others = new ArrayList<>();
   private final Set<Integer> sites = new HashSet<>();
+  private final boolean staleReads;
   private int done;
+  private boolean hasDataRace;
 
   /** A run that does not hold, and its position in the search, from 1. */
   record Suspect(ScenarioRuns<?> runs, RunOptions options, RunResult result, int position) {}
 
-  ScheduleSearch(ScenarioRuns<?> runs, long seed) {
+  ScheduleSearch(ScenarioRuns<?> runs, long seed, boolean staleReads) {
     this.runs = runs;
+    this.staleReads = staleReads;
     this.random = new SplittableRandom(seed);
   }
 
   /** Returns the number of schedules that have been run. */
   int schedules() {
     return done;
+  }
+
+  /** Returns whether some schedule has had a data race, so that a read could be stale. */
+  boolean hasDataRace() {
+    return hasDataRace;
   }
 
   /**
@@ -98,8 +106,9 @@ final class ScheduleSearch {
       for (RunResult result : runs.run(batch.subList(from, batch.size()))) {
         RunOptions options = batch.get(from++);
         done++;
+        hasDataRace |= !result.races().isEmpty();
         if (options.surveyed()) {
-          addDelays(options.withSurvey(false), result);
+          addDelays(options.randomSeed(), result);
         }
         if (!runs.holds(result) && !isDueToFastClock(options, result)) {
           return Optional.of(new Suspect(runs, options, result, done));
@@ -114,19 +123,25 @@ final class ScheduleSearch {
         && runs.holds(runs.run(List.of(options.withFastForward(false))).getFirst());
   }
 
-  private void addDelays(RunOptions order, RunResult result) {
+  private void addDelays(long order, RunResult result) {
     for (Delay delay : result.survey().conflicting()) {
       sites.add(delay.site());
       if (delay.thread() != 0) {
-        conflicting.add(order.withDelay(delay));
+        conflicting.add(options(order).withDelay(delay));
       }
     }
     result.survey().others().stream()
         .filter(delay -> delay.thread() != 0)
-        .forEach(delay -> others.add(order.withDelay(delay)));
+        .forEach(delay -> others.add(options(order).withDelay(delay)));
   }
 
-  private static RunOptions options(long seed) {
-    return RunOptions.forClass(seed).withMaxSteps(MAX_STEPS).withReuse(RunOptions.Reuse.CODE);
+  private RunOptions options(long seed) {
+    // The first seed chooses the stale reads, which should differ for one order of the threads.
+    RunOptions options =
+        RunOptions.forClass(random.nextLong(1L << 40))
+            .withRandomSeed(seed)
+            .withMaxSteps(MAX_STEPS)
+            .withReuse(RunOptions.Reuse.CODE);
+    return staleReads ? options.withStaleReads() : options;
   }
 }

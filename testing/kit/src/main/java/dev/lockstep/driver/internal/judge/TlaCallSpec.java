@@ -4,6 +4,7 @@ import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.calls.internal.Caller;
 import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.Declarations;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -124,8 +126,22 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
   }
 
   @Override
+  public Set<String> actions() {
+    Set<String> names = new TreeSet<>(model.spec().actionLabels());
+    names.removeIf(name -> methods.rules(name).isEmpty());
+    return names;
+  }
+
+  @Override
   public List<Step<ModelState>> steps(ModelState state, ActionCall call) {
     ActionRules rules = rules(call);
+    int inputs =
+        model.spec().actions().getOrDefault(call.name(), List.of()).size() - rules.outputs().size();
+    if (call.arguments().size() != inputs) {
+      throw new IllegalArgumentException(
+          "the method for %s receives %s, so it cannot take %s"
+              .formatted(call.name(), TextFormats.count(inputs, "argument"), call));
+    }
     List<Step<ModelState>> steps = new ArrayList<>(1);
     for (Transition step : own(state, call, rules)) {
       List<TlaValue> results = rules.outputs().stream().map(step.call.arguments()::get).toList();
