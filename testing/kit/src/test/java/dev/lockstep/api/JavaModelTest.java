@@ -122,7 +122,7 @@ final class JavaModelTest {
             "remove(Object)",
             "addAll(Collection)",
             "toArray()");
-    Design map = Design.like(HashMap::new, "put", "putAll", "entrySet", "size");
+    Design map = Design.like(HashMap::new, "put", "putAll", "entrySet", "values");
 
     walk(list.strict(), () -> new LinkedList<>()).assertHolds();
     walk(map.strict(), () -> new TreeMap<>()).assertHolds();
@@ -152,6 +152,13 @@ final class JavaModelTest {
         .singleElement()
         .asString()
         .contains("pop() never returned, but threw NoSuchElementException");
+  }
+
+  @Test
+  void calls_without_results_do_not_hold() {
+    Result result = walk(Design.like(ArrayDeque::new, "push", "clear"), () -> new LinkedList<>());
+
+    assertThat(result.reasonCode()).contains("nothing-observed");
   }
 
   static class Slot {

@@ -11,6 +11,7 @@ import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,19 @@ final class SpecClientsTest {
     assertThat(result.verdict()).as(result.toString()).isEqualTo(Verdict.HOLDS);
     assertThat(result.folder().resolve(Run.HISTORY)).content().contains("\"info\",\"f\":\"Get\"");
     SLOTS.checkHistory(result.folder().resolve(Run.HISTORY)).assertHolds();
+  }
+
+  @Test
+  @Tag("long")
+  void a_java_class_stands_for_the_spec() throws Exception {
+    Design map = Design.like(HashMap::new);
+    Client.DriverFactory drivers = client -> new SlotsDriver(client.node());
+    TestBedResult right = bed(map, drivers).runs(2).run();
+    TestBedResult wrong =
+        bed(map, drivers, "no-sync").runs(5).schedule("sleep 2000\npower-off n1").run();
+
+    assertThat(right.verdict()).as(right.toString()).isEqualTo(Verdict.HOLDS);
+    assertThat(wrong.toString()).contains("history: violated", "called get(");
   }
 
   @Test

@@ -6,11 +6,13 @@ import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.FutureResults;
 import dev.lockstep.driver.internal.NotApplicableException;
 import dev.lockstep.tlc.internal.spec.ActionCall;
+import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.io.Serializable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +27,14 @@ final class MethodCaller implements Caller {
    * The method for the calls of one name and arity.
    *
    * @param key the {@linkplain MethodSignature#key key} of the method
+   * @param ignoresOrder whether the model declares a collection that may have any order
    * @param objects for each parameter, the arguments that cannot be rebuilt from their copies
    */
-  record Target(String key, boolean comparesResult, List<Map<TlaValue, @Nullable Object>> objects)
+  record Target(
+      String key,
+      boolean comparesResult,
+      boolean ignoresOrder,
+      List<Map<TlaValue, @Nullable Object>> objects)
       implements Serializable {}
 
   private record BoundMethod(
@@ -71,7 +78,15 @@ final class MethodCaller implements Caller {
       };
     }
     try {
-      return method.target.comparesResult ? Outcome.of(values.copy(result)) : Outcome.DONE;
+      if (!method.target.comparesResult) {
+        return Outcome.DONE;
+      }
+      TlaValue copy = values.copy(result);
+      return Outcome.of(
+          method.target.ignoresOrder && result instanceof Collection
+              ? TlaValue.sequence(
+                  ValueParts.elements(copy).stream().sorted(TlaValue.ORDER).toList())
+              : copy);
     } catch (IllegalArgumentException e) {
       throw new AdapterException(
           "the result of %s cannot be compared: %s".formatted(call, e.getMessage()), e);

@@ -6,6 +6,7 @@ import dev.lockstep.calls.internal.model.MethodPairs.Pair;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,8 +54,9 @@ final class ModelCalls {
       boolean blocks = pair.declared().blocks() || blocking.contains(pair);
       operations.put(key, new Operation(pair.code().toString(), pair.declared(), blocks, calls));
       boolean comparesResult = pair.code().result() != void.class;
-      inCode.put(key, new Target(pair.code().key(), comparesResult, objects));
-      inModel.put(key, new Target(pair.model().key(), comparesResult, objects));
+      boolean ignoresOrder = pair.model().result() == Collection.class;
+      inCode.put(key, new Target(pair.code().key(), comparesResult, ignoresOrder, objects));
+      inModel.put(key, new Target(pair.model().key(), comparesResult, ignoresOrder, objects));
     }
     domains.requireAllUsed();
   }

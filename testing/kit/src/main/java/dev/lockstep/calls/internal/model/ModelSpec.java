@@ -41,6 +41,9 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
   /** The number of consecutive polls that must find the thread of a blocking call parked. */
   private static final int QUIET_POLLS = 3;
 
+  /** The number of steps after which all are forgotten. Each takes about 400 bytes. */
+  private static final int MAX_CACHED_STEPS = 300_000;
+
   /** A state of the model. States are compared by identity. */
   public static final class State {
     private final Map<ActionCall, List<Step<State>>> steps = new HashMap<>(4);
@@ -76,6 +79,7 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
   private List<Object> instances = List.of();
 
   private @Nullable State current;
+  private int cachedSteps;
 
   /**
    * Binds the class of a driver to a model.
@@ -133,6 +137,11 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
   public List<Step<State>> steps(State state, ActionCall call) {
     List<Step<State>> steps = state.steps.get(call);
     if (steps == null) {
+      if (++cachedSteps % MAX_CACHED_STEPS == 0) {
+        start.steps.clear();
+        known.values().forEach(each -> each.steps.clear());
+        known.clear();
+      }
       Operation operation = calls.operation(call);
       steps = withinTimeout(state, call, operation);
       state.steps.put(call, steps);

@@ -78,6 +78,7 @@ public final class ModelWalk {
   private Optional<Difference> found = Optional.empty();
   private Optional<Diagnostic> reason = Optional.empty();
   private long callCount;
+  private boolean hasResult;
 
   /** Prepares a test. The caller closes the spec and the thread. */
   public ModelWalk(ModelSpec spec, Code code, Budget budget) {
@@ -246,6 +247,7 @@ public final class ModelWalk {
     for (int i = 0; i < calls.size() && difference.isEmpty(); i++) {
       ActionCall call = calls.get(i);
       callCount++;
+      hasResult |= !expected.get(i).equals(Outcome.DONE);
       called.add(spec.operation(call).signature());
       difference =
           compare(calls.subList(0, i + 1), "", expected.get(i), () -> caller.call(driver[0], call));
@@ -302,6 +304,11 @@ public final class ModelWalk {
     }
     List<Diagnostic> warnings = new ArrayList<>(spec.warnings());
     code.unread.warning().ifPresent(warnings::add);
+    if (!hasResult && reason.isEmpty()) {
+      warnings.add(
+          ResultCode.NOTHING_OBSERVED.with(
+              "no call has returned a value; call a method that shows the state too"));
+    }
     List<String> uncalled =
         spec.operations().stream()
             .map(Operation::signature)
