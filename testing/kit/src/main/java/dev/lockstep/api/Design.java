@@ -100,9 +100,9 @@ public final class Design {
   /**
    * Returns a design whose spec is a plain sequential class, the <i>model</i>. Each call of the
    * code must return what the model's method with the same name and parameters returns, or throw an
-   * exception of the same class. The model needs no {@code equals} and no copying, but its results
-   * must depend only on its calls. A method of it blocks where it calls {@link Drive#assume} with
-   * false; see also {@link #withBlocking}.
+   * exception of the same class or a subclass. The model needs no {@code equals} and no copying,
+   * but its results must depend only on its calls. A method of it blocks where it calls {@link
+   * Drive#assume} with false; see also {@link #withBlocking}.
    *
    * <pre>{@code
    * Design.like(ArrayDeque::new, "offer", "poll").race(MyQueue::new).assertHolds();

@@ -434,11 +434,11 @@ public final class Drive {
             settings.exclusive,
             design.strict());
     Class<?> test = copied.getClass().getNestHost();
+    List<Class<?>> classes = new ArrayList<>(List.of(test));
     Race.Report report =
         RaceJvms.with(
             test,
             jvm -> {
-              List<Class<?>> classes = new ArrayList<>(List.of(test));
               try (CallSpec<?> spec =
                   callSpec(
                       setup -> {
@@ -449,7 +449,10 @@ public final class Drive {
                 return new Race<>(spec, request, jvm).run();
               }
             });
-    Result result = Result.of(report.assessment(), design.title() + "  " + report.text());
+    Result result =
+        Result.of(
+            report.assessment(),
+            ModelDrive.title(design, classes.getLast()) + "  " + report.text());
     if (report.assessment().isWithheld()) {
       result =
           result.withNote(

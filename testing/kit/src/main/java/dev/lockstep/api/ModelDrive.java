@@ -21,6 +21,15 @@ import java.util.stream.Stream;
 /** Carries out the tests of a {@link Drive} whose spec is a Java class. */
 record ModelDrive(Definition design, Supplier<?> drivers, long seed, Duration stepTimeout) {
 
+  /** Returns the heading of a result, which for a Java class names the code under test. */
+  static String title(Definition design, Class<?> driver) {
+    return design
+        .javaModel()
+        .map(model -> model.factory().isPresent() ? design.title() : "itself")
+        .map(model -> JavaModel.nameOf(driver) + " like " + model)
+        .orElse(design.title());
+  }
+
   /** Binds the class of a driver to the model. The caller closes the result. */
   ModelSpec open(Class<?> driver) {
     for (Class<?> owner = driver; owner != null; owner = owner.getSuperclass()) {
@@ -80,7 +89,7 @@ record ModelDrive(Definition design, Supplier<?> drivers, long seed, Duration st
       String text =
           "%s  %s%s\n%s%s"
               .formatted(
-                  design.title(),
+                  title(design, first.getClass()),
                   assessment.toText(TextStyle.PLAIN),
                   assessment.reasonTag(),
                   assessment.taggedWarnings().stream()

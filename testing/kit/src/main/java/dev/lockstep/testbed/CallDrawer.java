@@ -103,8 +103,8 @@ final class CallDrawer<S> {
     Set<String> exceptions = exceptionsByAction.computeIfAbsent(call.name(), _ -> new TreeSet<>());
     List<CallSpec.Step<S>> steps = spec.steps(from, call);
     for (CallSpec.Step<S> step : steps) {
-      if (step.outcome() instanceof Outcome.Threw(String type)) {
-        exceptions.add(type);
+      if (step.outcome() instanceof Outcome.Threw threw) {
+        exceptions.add(threw.type());
       }
     }
     var entry = new Entry(question.process(), call, Outcome.UNKNOWN, question.line(), 0);

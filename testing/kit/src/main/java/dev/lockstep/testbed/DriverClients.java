@@ -8,6 +8,7 @@ import dev.lockstep.scheduler.internal.run.ParentJvm;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import dev.lockstep.testbed.CallQuestion.Drawn;
 import java.io.Serializable;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ final class DriverClients {
     } catch (AdapterException e) {
       ask(new CallQuestion.Misfit(String.valueOf(e.getMessage())));
     } catch (Exception e) {
-      if (!drawn.exceptions().contains(e.getClass().getName())) {
+      if (Collections.disjoint(drawn.exceptions(), Outcome.threw(e).classes())) {
         throw e;
       }
       session.outcome = Outcome.threw(e);

@@ -35,7 +35,7 @@ final class JavaModelRaceTest {
     Result result = race(Design.likeItself(), Counter::new);
 
     result.assertViolated();
-    assertThat(result.toString()).contains("next || next");
+    assertThat(result.toString()).contains("Counter like itself  violated", "next || next");
   }
 
   static final class Key implements Serializable {}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.calls.internal.CallSpecs;
+import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.spec.ActionCall;
@@ -131,17 +132,22 @@ final class JavaModelTest {
   }
 
   @Test
-  void an_exception_is_a_result_of_its_exact_class() {
+  void an_exception_is_a_result_that_a_subclass_fits() {
     Design queue = Design.like(ArrayDeque::new, "add", "remove()");
     Design list = Design.like(ArrayList::new, "add(Object)", "get");
 
     walk(queue, () -> new ConcurrentLinkedQueue<>()).assertHolds();
-    assertThat(walk(list, () -> new CopyOnWriteArrayList<>()).toString())
-        .contains("violated", "threw ArrayIndexOutOfBoundsException", "threw IndexOutOfBounds");
+    walk(list, () -> new CopyOnWriteArrayList<>()).assertHolds();
+    assertThat(
+            walk(Design.like(CopyOnWriteArrayList::new, "get"), () -> new ArrayList<>()).toString())
+        .contains("ArrayList like CopyOnWriteArrayList  violated", "threw IndexOutOfBounds");
+    assertThat(
+            Outcome.threw(new NullPointerException()).fits(Outcome.threw(new RuntimeException())))
+        .isFalse();
     assertThat(
             walk(queue.withArguments("add", Arrays.asList(1, null)), () -> new LinkedList<>())
                 .toString())
-        .contains("violated", "add(null)", "threw NullPointerException");
+        .contains("violated", "add(null)", "true", "threw NullPointerException");
   }
 
   @Test

@@ -53,7 +53,7 @@ public interface CallSpec<S> extends AutoCloseable {
     }
     List<S> targets = new ArrayList<>(1);
     for (Step<S> step : steps) {
-      if (seen instanceof Outcome.Unknown || step.outcome().equals(seen)) {
+      if (seen instanceof Outcome.Unknown || seen.fits(step.outcome())) {
         targets.add(step.target());
       }
     }

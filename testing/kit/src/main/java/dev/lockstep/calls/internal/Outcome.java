@@ -2,6 +2,7 @@ package dev.lockstep.calls.internal;
 
 import dev.lockstep.value.TlaValue;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -19,8 +20,21 @@ public sealed interface Outcome extends Serializable {
   }
 
   /** Returns the outcome of a call that has thrown an exception. */
-  static Outcome threw(Throwable thrown) {
-    return new Threw(thrown.getClass().getName());
+  static Threw threw(Throwable thrown) {
+    // These show a bug, so no superclass stands for them.
+    boolean isBug = thrown instanceof NullPointerException || thrown instanceof AssertionError;
+    List<String> classes = new ArrayList<>();
+    for (Class<?> type = thrown.getClass(); type != null; type = type.getSuperclass()) {
+      classes.add(type.getName());
+    }
+    return new Threw(List.copyOf(isBug ? classes.subList(0, 1) : classes));
+  }
+
+  /** Returns whether this outcome of the code is the spec's, or a subclass of its exception. */
+  default boolean fits(Outcome specified) {
+    return this instanceof Threw seen && specified instanceof Threw expected
+        ? seen.classes().contains(expected.type())
+        : equals(specified);
   }
 
   /**
@@ -45,11 +59,20 @@ public sealed interface Outcome extends Serializable {
     }
   }
 
-  /** A call that has thrown an exception of the class with this name. */
-  record Threw(String type) implements Outcome {
+  /**
+   * A call that has thrown an exception.
+   *
+   * @param classes the names of its class, and of the superclasses for which it can stand
+   */
+  record Threw(List<String> classes) implements Outcome {
+    /** Returns the name of the exception's class. */
+    public String type() {
+      return classes.getFirst();
+    }
+
     @Override
     public String toString() {
-      return "threw " + type.substring(type.lastIndexOf('.') + 1);
+      return "threw " + type().substring(type().lastIndexOf('.') + 1);
     }
   }
 

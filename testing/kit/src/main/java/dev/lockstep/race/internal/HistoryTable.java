@@ -110,7 +110,7 @@ final class HistoryTable {
    */
   private static boolean resembles(Outcome expected, Outcome seen) {
     if (!(expected instanceof Outcome.Returned one && seen instanceof Outcome.Returned other)) {
-      return expected.equals(seen)
+      return seen.fits(expected)
           || (expected.equals(Outcome.REFUSED)
               && seen instanceof Outcome.Returned returned
               && returned.mayBeRefusal());

@@ -80,6 +80,9 @@ final class MethodCaller implements Caller {
     try {
       if (!method.target.comparesResult) {
         return Outcome.DONE;
+      } else if (result instanceof Boolean truth) {
+        // A failure then shows it as Java does.
+        return Outcome.of(new TlaValue.ModelValue(truth.toString()));
       }
       TlaValue copy = values.copy(result);
       return Outcome.of(

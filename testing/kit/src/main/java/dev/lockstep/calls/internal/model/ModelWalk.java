@@ -291,7 +291,7 @@ public final class ModelWalk {
       }
       outcome = Outcome.threw(cause);
     }
-    return outcome.equals(expected)
+    return outcome.fits(expected)
         ? Optional.empty()
         : Optional.of(new Difference(calls, place, outcome.toString(), expected.toString(), cause));
   }
