@@ -28,16 +28,15 @@ import java.util.Set;
 final class Remappings {
 
   private static final String BRIDGE_PACKAGE = TlcClassLoader.ENGINE.replace('.', '/');
+  private static final String ENTRY_PACKAGE = BRIDGE_PACKAGE + "internal/entry/";
   private static final Map<String, String> NO_EXIT =
-      Map.of("java/lang/System", BRIDGE_PACKAGE + "internal/entry/CheckSystem");
+      Map.of("java/lang/System", ENTRY_PACKAGE + "CheckSystem");
   private static final Map<String, String> FINGERPRINTS =
-      Map.of("tlc2/util/FP64", BRIDGE_PACKAGE + "internal/entry/WholeLetters$Fingerprints");
+      Map.of("tlc2/util/FP64", ENTRY_PACKAGE + "WholeLetters$Fingerprints");
   private static final Map<String, String> FLIGHT_RECORDER =
-      Map.of("jdk/jfr/Event", BRIDGE_PACKAGE + "internal/entry/UnrecordedEvent");
+      Map.of("jdk/jfr/Event", ENTRY_PACKAGE + "UnrecordedEvent");
   private static final Map<String, String> REMOTE =
-      Map.of(
-          "java/rmi/server/UnicastRemoteObject",
-          BRIDGE_PACKAGE + "internal/entry/CheckLocalObject");
+      Map.of("java/rmi/server/UnicastRemoteObject", ENTRY_PACKAGE + "CheckLocalObject");
 
   /**
    * Disables a finalizer. Closing a file passes its buffer on to the next file. If the finalizer
@@ -80,37 +79,33 @@ final class Remappings {
           // class.
           Map.entry(
               "tlc2.value.RandomEnumerableValues$1",
-              Map.of("tlc2/tool/ModelChecker", BRIDGE_PACKAGE + "internal/entry/CheckedModel")),
+              Map.of("tlc2/tool/ModelChecker", ENTRY_PACKAGE + "CheckedModel")),
           Map.entry(
               "tlc2.tool.liveness.LiveWorker",
-              Map.of(
-                  "java/util/concurrent/Executors",
-                  BRIDGE_PACKAGE + "internal/entry/CheckExecutors")),
+              Map.of("java/util/concurrent/Executors", ENTRY_PACKAGE + "CheckExecutors")),
           Map.entry(
               "tlc2.tool.impl.ModelConfig",
-              Map.of("tlc2/value/impl/ModelValue", BRIDGE_PACKAGE + "internal/entry/ConfigNames")),
+              Map.of("tlc2/value/impl/ModelValue", ENTRY_PACKAGE + "ConfigNames")),
           Map.entry(
               "tlc2.tool.impl.Spec",
-              Map.of("tlc2/tool/impl/TLAClass", BRIDGE_PACKAGE + "internal/entry/OperatorClasses")),
+              Map.of("tlc2/tool/impl/TLAClass", ENTRY_PACKAGE + "OperatorClasses")),
           Map.entry(
               "tlc2.module.TLCGetSet",
-              Map.of(
-                  "tlc2/tool/SimulationWorker",
-                  BRIDGE_PACKAGE + "internal/entry/SimulationThread")),
+              Map.of("tlc2/tool/SimulationWorker", ENTRY_PACKAGE + "SimulationThread")),
           Map.entry("tlc2.value.impl.StringValue", FINGERPRINTS),
           Map.entry("tlc2.value.impl.RecordValue", FINGERPRINTS),
           Map.entry(
               "util.BufferedDataOutputStream",
               Map.of(
                   "java/io/FilterOutputStream",
-                  BRIDGE_PACKAGE + "internal/entry/WholeLetters$Out",
+                  ENTRY_PACKAGE + "WholeLetters$Out",
                   "writeString",
                   "writeLowBytes")),
           Map.entry(
               "util.BufferedDataInputStream",
               Map.of(
                   "java/io/FilterInputStream",
-                  BRIDGE_PACKAGE + "internal/entry/WholeLetters$In",
+                  ENTRY_PACKAGE + "WholeLetters$In",
                   "readString",
                   "readLowBytes")),
           Map.entry("tlc2.util.StatePoolReader", NO_EXIT),
@@ -119,9 +114,7 @@ final class Remappings {
           Map.entry("tlc2.tool.queue.DiskStateQueue", NO_EXIT),
           Map.entry(
               "tlc2.tool.management.TLCStandardMBean",
-              Map.of(
-                  "java/lang/management/ManagementFactory",
-                  BRIDGE_PACKAGE + "internal/entry/CheckBeans")));
+              Map.of("java/lang/management/ManagementFactory", ENTRY_PACKAGE + "CheckBeans")));
 
   private static final int MAGIC = 0xCAFEBABE;
   private static final int UTF8 = 1;

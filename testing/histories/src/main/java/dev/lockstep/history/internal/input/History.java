@@ -1,6 +1,8 @@
 package dev.lockstep.history.internal.input;
 
 import dev.lockstep.history.Operation;
+import dev.lockstep.history.Outcome;
+import dev.lockstep.history.Value;
 import dev.lockstep.history.internal.LogNote;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +32,22 @@ public record History(
   /** Returns a history of operations that are certain. */
   public static History of(String name, List<Operation> operations) {
     return new History(name, operations, List.of(), List.of());
+  }
+
+  /** Returns an operation as it would be if its response were missing. */
+  public static Operation asPending(Operation operation) {
+    return new Operation(
+        operation.number(),
+        operation.process(),
+        operation.function(),
+        operation.key(),
+        operation.argument(),
+        Value.Nil.NIL,
+        Outcome.PENDING,
+        operation.invoked(),
+        Operation.NEVER,
+        operation.invokedLine(),
+        0);
   }
 
   /** Returns the first note of a kind. */

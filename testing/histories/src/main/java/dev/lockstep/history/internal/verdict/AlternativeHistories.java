@@ -1,7 +1,6 @@
 package dev.lockstep.history.internal.verdict;
 
 import dev.lockstep.history.Operation;
-import dev.lockstep.history.Outcome;
 import dev.lockstep.history.Value;
 import dev.lockstep.history.internal.LogNote;
 import dev.lockstep.history.internal.LogNote.Kind;
@@ -44,7 +43,7 @@ final class AlternativeHistories {
             one.returnedLine() > line || (one.returnedLine() == line && one.returned() >= position);
     List<Operation> operations =
         log.operations().stream()
-            .map(one -> one.isOk() && isLate.test(one) ? asPending(one) : one)
+            .map(one -> one.isOk() && isLate.test(one) ? History.asPending(one) : one)
             .toList();
     return derive(log, operations, at -> at, /* isCutOff= */ true);
   }
@@ -177,20 +176,5 @@ final class AlternativeHistories {
       notes.add(Kind.CUT_OFF.note(""));
     }
     return log.with(operations, notes);
-  }
-
-  private static Operation asPending(Operation one) {
-    return new Operation(
-        one.number(),
-        one.process(),
-        one.function(),
-        one.key(),
-        one.argument(),
-        Value.Nil.NIL,
-        Outcome.PENDING,
-        one.invoked(),
-        Operation.NEVER,
-        one.invokedLine(),
-        0);
   }
 }

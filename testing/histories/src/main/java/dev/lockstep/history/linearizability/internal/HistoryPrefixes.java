@@ -1,8 +1,7 @@
 package dev.lockstep.history.linearizability.internal;
 
 import dev.lockstep.history.Operation;
-import dev.lockstep.history.Outcome;
-import dev.lockstep.history.Value;
+import dev.lockstep.history.internal.input.History;
 import java.util.Comparator;
 import java.util.List;
 
@@ -28,23 +27,8 @@ final class HistoryPrefixes {
         .map(
             operation ->
                 operation.isOk() && operation.returned() > position
-                    ? asPending(operation)
+                    ? History.asPending(operation)
                     : operation)
         .toList();
-  }
-
-  private static Operation asPending(Operation operation) {
-    return new Operation(
-        operation.number(),
-        operation.process(),
-        operation.function(),
-        operation.key(),
-        operation.argument(),
-        Value.Nil.NIL,
-        Outcome.PENDING,
-        operation.invoked(),
-        Operation.NEVER,
-        operation.invokedLine(),
-        0);
   }
 }
