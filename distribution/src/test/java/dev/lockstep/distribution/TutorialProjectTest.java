@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -25,8 +27,11 @@ class TutorialProjectTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Path PROJECT = ROOT.resolve("examples/own-protocol");
   private static final Path STORE = ROOT.resolve("examples/replicated-http");
-  private static final Path STORE_PAGE = ROOT.resolve("docs/tutorials/test-a-whole-system.md");
+  private static final Path STORE_PAGE = STORE.resolve("README.md");
+  private static final Path LOCK = ROOT.resolve("examples/three-checks");
+  private static final Path LOCK_PAGE = ROOT.resolve("docs/tutorials/three-checks.md");
   private static final String CODE_BLOCK = "(?s)```\\w+\\R(.*?)```";
+  private static final String THREE_CHECKS = "-Dtest=LockTest#oneAtATime+withThreads+onHosts";
   private static final String SMALL_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
   @TempDir Path folder;
@@ -90,6 +95,57 @@ class TutorialProjectTest {
 
     assertThat(replayed).contains("store: violated (1 run", "a schedule with seed");
     assertThat(test(project, 0)).contains("store: holds (30 runs");
+  }
+
+  @Test
+  void the_page_on_three_checks_shows_the_spec_and_all_members_of_the_test() throws IOException {
+    List<String> shown =
+        matches(CODE_BLOCK, LOCK_PAGE).stream().map(TutorialProjectTest::withoutSpace).toList();
+    String spec = Files.readString(LOCK.resolve("src/test/resources/Lock.tla"));
+    String test = Files.readString(LOCK.resolve("src/test/java/example/LockTest.java"));
+
+    assertThat(withoutSpace(spec)).contains(shown.getFirst());
+    assertThat(withoutSpace(test))
+        .endsWith("classLockTest{" + String.join("", shown.subList(1, shown.size())) + "}");
+  }
+
+  @Tag("long")
+  @Test
+  void the_lock_fails_as_the_page_shows_and_passes_with_its_fixes() throws Exception {
+    Path project = copy(LOCK);
+    String found = test(project, 1, "-Dlockstep.testbed.shrinkSeconds=86400", THREE_CHECKS);
+    fixLock(project, -1);
+
+    assertThat(found).contains(matches("(?m)^\\R((?: {4}.*\\R)+)", LOCK_PAGE).stream().flatMap(String::lines).map(String::strip).toList());
+    assertThat(test(project, 0)).contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({"0, oneAtATime", "1, withThreads", "2, onHosts"})
+  void each_bug_of_the_lock_is_found_by_only_one_check(int bug, String check) throws Exception {
+    Path project = copy(LOCK);
+    fixLock(project, bug);
+
+    assertThat(test(project, 1, "-Dlockstep.testbed.shrinkSeconds=0", THREE_CHECKS))
+        .contains("Tests run: 3, Failures: 1, Errors: 0", "LockTest." + check + ":");
+  }
+
+  /** Makes the changes that the page asks for, except the one with the given index. */
+  private static void fixLock(Path project, int except) throws IOException {
+    List<MatchResult> fixes =
+        Pattern.compile("In `(\\w+)`, replace `(.*?)` with\\s`(.*?)`")
+            .matcher(Files.readString(LOCK_PAGE))
+            .results()
+            .toList();
+    assertThat(fixes).hasSize(3);
+    for (int i = 0; i < fixes.size(); i++) {
+      MatchResult fix = fixes.get(i);
+      Path file = project.resolve("src/main/java/example/" + fix.group(1) + ".java");
+      if (i != except) {
+        Files.writeString(file, Files.readString(file).replace(fix.group(2), fix.group(3)));
+      }
+    }
   }
 
   private Path copy(Path original) throws IOException {

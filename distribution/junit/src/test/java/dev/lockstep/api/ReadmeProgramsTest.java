@@ -1,7 +1,6 @@
 package dev.lockstep.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -14,11 +13,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Compiles the examples of the project's README as they are shown, and runs them. */
@@ -32,6 +34,21 @@ final class ReadmeProgramsTest {
   @Test
   @Tag("ci")
   void the_counter_has_a_race_and_the_lock_follows_its_spec() throws Exception {
+    assertThat(run("CounterTest#counts", "LockTest#specHolds", "LockTest#oneAtATime"))
+        .contains("counts(): FAILED", "expected: <2> but was: <1>", "writes count of CounterTest")
+        .contains("specHolds(): SUCCESSFUL", "oneAtATime(): SUCCESSFUL");
+  }
+
+  @Test
+  @Tag("long")
+  void the_lock_fails_with_threads_and_on_hosts() throws Exception {
+    assertThat(run("LockTest#withThreads", "LockTest#onHosts"))
+        .contains("withThreads(): FAILED", "Lock  violated")
+        .contains("onHosts(): FAILED", "history: violated");
+  }
+
+  /** Compiles all examples, runs the given test methods, and returns their output. */
+  private String run(String... methods) throws Exception {
     String classPath = folder + File.pathSeparator + System.getProperty("java.class.path");
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath));
     arguments.addAll(saveExamples());
@@ -43,8 +60,10 @@ final class ReadmeProgramsTest {
 
     Path output = folder.resolve("output.txt");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> command = new ArrayList<>(List.of(java, "-cp", classPath, "-Dlockstep.testbed.seed=1", "-Dlockstep.testbed.shrinkSeconds=0", Runner.class.getName()));
+    command.addAll(List.of(methods));
     Process tests =
-        new ProcessBuilder(java, "-cp", classPath, Runner.class.getName())
+        new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
@@ -54,11 +73,7 @@ final class ReadmeProgramsTest {
     } finally {
       tests.destroyForcibly();
     }
-
-    assertThat(output)
-        .content()
-        .contains("counts(): FAILED", "expected: <2> but was: <1>", "writes count of CounterTest")
-        .contains("specHolds(): SUCCESSFUL", "codeFollows(): SUCCESSFUL");
+    return Files.readString(output);
   }
 
   /** Saves each block under the name of its class or module, and returns the Java files. */
@@ -77,9 +92,9 @@ final class ReadmeProgramsTest {
 
   /** Runs the examples in a JVM that has them on its class path, as a user's build would. */
   static final class Runner {
-    static void main() {
+    static void main(String[] methods) {
       EngineTestKit.engine("junit-jupiter")
-          .selectors(selectClass("CounterTest"), selectClass("LockTest"))
+          .selectors(Stream.of(methods).map(DiscoverySelectors::selectMethod).toArray(DiscoverySelector[]::new))
           .execute()
           .testEvents()
           .finished()

@@ -45,16 +45,16 @@ final class CallDrawer<S> {
   /** The number of random calls that replace the final reads if the spec has no read. */
   private static final int FINAL_CALLS = 20;
 
-  /** The percentages of random calls that are meant to be reads, and to be refused. */
+  /** The percentages of random calls that are meant to be reads, and other calls that change nothing, such as those that are refused. */
   private static final int READ_PERCENT = 30;
 
-  private static final int REFUSAL_PERCENT = 10;
+  private static final int IDLE_PERCENT = 15;
 
   /** A run holds only if at least one of so many updates has taken effect. */
   private static final int MAX_UPDATES_PER_EFFECT = 5;
 
   /** A call that has not ended, with what it is in the presumed state. */
-  private record OpenCall(Entry entry, boolean isRead, boolean isEnabled) {}
+  private record OpenCall(Entry entry, boolean isRead, boolean isEnabled, boolean changes) {}
 
   private final CallSpec<S> spec;
   private final SplittableRandom random;
@@ -71,6 +71,7 @@ final class CallDrawer<S> {
   private boolean isUnexplained;
 
   private boolean hasResult;
+  private boolean hasMadeRead;
   private int updates;
   private int effects;
 
@@ -109,7 +110,8 @@ final class CallDrawer<S> {
     }
     var entry = new Entry(question.process(), call, Outcome.UNKNOWN, question.line(), 0);
     boolean isRead = isFinal || isOpening || spec.isQuery(call);
-    openCalls.put(question.driver(), new OpenCall(entry, isRead, !steps.isEmpty()));
+    hasMadeRead |= isRead;
+    openCalls.put(question.driver(), new OpenCall(entry, isRead, !steps.isEmpty(), changes(from, call)));
     if (!spec.isQuery(call)) {
       entriesByLine.put(entry.invoked(), entry);
     }
@@ -125,20 +127,21 @@ final class CallDrawer<S> {
     return calls;
   }
 
-  /** Returns the declared reads, or else the calls that would change nothing. */
+  /** Returns the declared reads, or else the enabled calls that would change nothing. */
   private List<ActionCall> reads(S from, List<ActionCall> calls) {
     List<ActionCall> declared = calls.stream().filter(spec::isQuery).toList();
-    return !declared.isEmpty()
-        ? declared
-        : calls.stream()
-            .filter(
-                call -> {
-                  List<CallSpec.Step<S>> steps = spec.steps(from, call);
-                  return !steps.isEmpty()
-                      && steps.stream()
-                          .allMatch(step -> spec.view(step.target()).equals(spec.view(from)));
-                })
-            .toList();
+    return declared.isEmpty()
+        ? calls.stream().filter(call -> isEnabled(from, call) && !changes(from, call)).toList()
+        : declared;
+  }
+
+  private boolean isEnabled(S from, ActionCall call) {
+    return !spec.steps(from, call).isEmpty();
+  }
+
+  private boolean changes(S from, ActionCall call) {
+    return spec.steps(from, call).stream()
+        .anyMatch(step -> !spec.view(step.target()).equals(spec.view(from)));
   }
 
   /** Draws the kind of the call, and then an action, so that one with few arguments is not rare. */
@@ -147,13 +150,16 @@ final class CallDrawer<S> {
     calls.forEach(call -> byAction.computeIfAbsent(call.name(), _ -> new ArrayList<>()).add(call));
     List<List<ActionCall>> actions = new ArrayList<>(byAction.values());
     Collections.shuffle(actions, random);
-    Predicate<ActionCall> isDisabled = call -> spec.steps(from, call).isEmpty();
-    Predicate<ActionCall> isUpdate = call -> !spec.isQuery(call) && !isDisabled.test(call);
+    Predicate<ActionCall> isUpdate = call -> changes(from, call);
+    // A call that waits would only time out, and leave an unknown outcome.
+    Predicate<ActionCall> isIdle =
+        call -> !changes(from, call) && (isEnabled(from, call) || !spec.blocks(call));
+    List<Predicate<ActionCall>> preferences = new ArrayList<>(List.of(isUpdate, isIdle, _ -> true));
     int kind = random.nextInt(100);
-    Predicate<ActionCall> wanted = kind < READ_PERCENT + REFUSAL_PERCENT ? isDisabled : isUpdate;
-    for (Predicate<ActionCall> condition :
-        List.<Predicate<ActionCall>>of(
-            kind < READ_PERCENT ? spec::isQuery : wanted, isUpdate, isDisabled, _ -> true)) {
+    if (kind < READ_PERCENT + IDLE_PERCENT) {
+      preferences.addFirst(isIdle.and(call -> spec.isQuery(call) == (kind < READ_PERCENT)));
+    }
+    for (Predicate<ActionCall> condition : preferences) {
       for (List<ActionCall> ofAction : actions) {
         Optional<ActionCall> found = ofAction.stream().filter(condition).findFirst();
         if (found.isPresent()) {
@@ -184,7 +190,7 @@ final class CallDrawer<S> {
         begun.invoked(), new Entry(begun.thread(), call, outcome, begun.invoked(), line));
     hasResult |= !outcome.equals(Outcome.DONE);
     if (open.isEnabled() && !(outcome instanceof Outcome.Refused)) {
-      effects += open.isRead() ? 0 : 1;
+      effects += open.changes() ? 1 : 0;
       takenActions.add(call.name());
     }
     follow(call, outcome);
@@ -201,6 +207,10 @@ final class CallDrawer<S> {
       isUnexplained = next.isEmpty();
     }
     state = next.orElse(state);
+  }
+
+  boolean hasRead() {
+    return !reads(state, calls(state)).isEmpty();
   }
 
   /** Chooses the final reads, and returns their number. */
@@ -231,20 +241,31 @@ final class CallDrawer<S> {
                     + " variables. Give the spec a read, and the driver a @Query for it"));
   }
 
-  /** Returns a warning about the actions that the run has not tested, if there are any. */
-  Optional<Diagnostic> warning() {
+  List<Diagnostic> warnings() {
+    List<Diagnostic> warnings = new ArrayList<>();
     List<String> missing =
         offeredActions.stream().filter(action -> !takenActions.contains(action)).toList();
-    return missing.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            ResultCode.WEAK_RUN.with(
-                "no client took a step of %s. A method that is onlyIfAllowed is never called on"
-                        .formatted(String.join(", ", missing))
-                    + " hosts"));
+    if (!missing.isEmpty()) {
+      warnings.add(
+          ResultCode.WEAK_RUN.with(
+              "no client took a step of %s. On hosts, a method that is onlyIfAllowed is never called"
+                  .formatted(String.join(", ", missing))));
+    }
+    if (!hasMadeRead && unknownUpdates() > 0) {
+      warnings.add(
+          ResultCode.UNKNOWN_OUTCOME.with(
+              "the driver has no read, so the updates of unknown outcome can hide a lost one. Add a"
+                  + " @Query, or name the exceptions that prove a failure with TestBed.rejection"));
+    }
+    return warnings;
+  }
+
+  private long unknownUpdates() {
+    return entriesByLine.values().stream().filter(entry -> !entry.hasEnded()).count();
   }
 
   String summary() {
-    return "calls: %d of %d updates took effect".formatted(effects, updates);
+    return "calls: %d of %d updates took effect, and %d may have"
+        .formatted(effects, updates, unknownUpdates());
   }
 }

@@ -26,6 +26,9 @@ sealed interface CallQuestion extends Serializable {
   record Begin(int driver, int process, int starts, int line, int finalRead)
       implements CallQuestion {}
 
+  /** Asks whether the spec has a read in the presumed state. */
+  record HasRead() implements CallQuestion {}
+
   /** Says how the call of a driver has ended. A null outcome means that it had no effect. */
   record End(int driver, @Nullable Outcome outcome, int line) implements CallQuestion {}
 

@@ -8,6 +8,7 @@ import dev.lockstep.scheduler.internal.run.ParentJvm;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import dev.lockstep.testbed.CallQuestion.Drawn;
 import java.io.Serializable;
+import java.net.ConnectException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +55,11 @@ final class DriverClients {
 
   /** Makes one random call, after the reads that follow a new driver or a restart. */
   void request(Client client) throws CallFailedException {
+    // Without a read to try the node, each attempt would leave an update of unknown outcome, and
+    // enough of these explain any history.
+    if (opened > 0 && !run.isUp(client.node()) && !(Boolean) ask(new CallQuestion.HasRead())) {
+      throw new CallFailedException("connect", new ConnectException(client.node() + " is down"));
+    }
     Drawn made;
     do {
       made = call(client, -1);

@@ -5,7 +5,6 @@ import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.tlc.Verdict;
 import java.io.Serializable;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +39,12 @@ record HostResults(
     return new HostResults(null, "", notes, warnings, nativeCode, hasExits, millis, gaps, calls);
   }
 
-  HostResults withCalls(CallHistory drawn, String note, Optional<Diagnostic> warning) {
+  HostResults withCalls(CallHistory drawn, String note, List<Diagnostic> more) {
     return new HostResults(
         recovery,
         recoveryText,
         Stream.concat(Stream.of(note), notes.stream()).toList(),
-        Stream.concat(warnings.stream(), warning.stream()).toList(),
+        Stream.concat(warnings.stream(), more.stream()).toList(),
         nativeCode,
         hasExits,
         millis,

@@ -55,6 +55,7 @@ final class SpecClients implements AutoCloseable {
     return switch (question) {
       case CallQuestion.Bind(String type) -> bind(type).caller();
       case CallQuestion.Begin begin -> drawer().begin(begin);
+      case CallQuestion.HasRead _ -> drawer().hasRead();
       case CallQuestion.CountFinalReads _ -> drawer().countFinalReads();
       case CallQuestion.Misfit(String problem) -> throw new IllegalArgumentException(problem);
       case CallQuestion.End end -> {
@@ -110,7 +111,7 @@ final class SpecClients implements AutoCloseable {
     HostResults hosts = recording.hosts();
     return recording
         .withProblems(problems)
-        .with(hosts.withCalls(drawer.history(), drawer.summary(), drawer.warning()));
+        .with(hosts.withCalls(drawer.history(), drawer.summary(), drawer.warnings()));
   }
 
   /** Returns the history of a run that has had a driver. */

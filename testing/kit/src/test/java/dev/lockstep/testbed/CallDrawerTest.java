@@ -81,7 +81,7 @@ final class CallDrawerTest {
         .noneMatch(entry -> entry.outcome().equals(Outcome.REFUSED));
     assertThat(count).isGreaterThan(CALLS / 2);
     assertThat(drawer.doubt()).isEmpty();
-    assertThat(drawer.warning()).isEmpty();
+    assertThat(drawer.warnings()).isEmpty();
   }
 
   @Test
@@ -104,6 +104,13 @@ final class CallDrawerTest {
       throws Exception {
     assertThat(run(new Counter(CALLS, false), i -> i > 5).doubt().map(Diagnostic::code))
         .contains(ResultCode.FEW_SUCCESSES);
+  }
+
+  @Test
+  void unknown_outcomes_cause_a_warning_if_there_is_no_read() throws Exception {
+    assertThat(run(new Counter(CALLS, false), i -> i == CALLS - 1).warnings())
+        .map(Diagnostic::code)
+        .containsExactly(ResultCode.UNKNOWN_OUTCOME);
   }
 
   @Test
