@@ -116,7 +116,12 @@ class TutorialProjectTest {
     String found = test(project, 1, "-Dlockstep.testbed.shrinkSeconds=86400", THREE_CHECKS);
     fixLock(project, -1);
 
-    assertThat(found).contains(matches("(?m)^\\R((?: {4}.*\\R)+)", LOCK_PAGE).stream().flatMap(String::lines).map(String::strip).toList());
+    assertThat(found)
+        .contains(
+            matches("(?m)^\\R((?: {4}.*\\R)+)", LOCK_PAGE).stream()
+                .flatMap(String::lines)
+                .map(String::strip)
+                .toList());
     assertThat(test(project, 0)).contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
   }
 

@@ -60,7 +60,15 @@ final class ReadmeProgramsTest {
 
     Path output = folder.resolve("output.txt");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    List<String> command = new ArrayList<>(List.of(java, "-cp", classPath, "-Dlockstep.testbed.seed=1", "-Dlockstep.testbed.shrinkSeconds=0", Runner.class.getName()));
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                java,
+                "-cp",
+                classPath,
+                "-Dlockstep.testbed.seed=1",
+                "-Dlockstep.testbed.shrinkSeconds=0",
+                Runner.class.getName()));
     command.addAll(List.of(methods));
     Process tests =
         new ProcessBuilder(command)
@@ -94,7 +102,10 @@ final class ReadmeProgramsTest {
   static final class Runner {
     static void main(String[] methods) {
       EngineTestKit.engine("junit-jupiter")
-          .selectors(Stream.of(methods).map(DiscoverySelectors::selectMethod).toArray(DiscoverySelector[]::new))
+          .selectors(
+              Stream.of(methods)
+                  .map(DiscoverySelectors::selectMethod)
+                  .toArray(DiscoverySelector[]::new))
           .execute()
           .testEvents()
           .finished()

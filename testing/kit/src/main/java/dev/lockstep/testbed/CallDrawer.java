@@ -45,7 +45,10 @@ final class CallDrawer<S> {
   /** The number of random calls that replace the final reads if the spec has no read. */
   private static final int FINAL_CALLS = 20;
 
-  /** The percentages of random calls that are meant to be reads, and other calls that change nothing, such as those that are refused. */
+  /**
+   * The percentages of random calls that are meant to be reads, and other calls that change
+   * nothing, such as those that are refused.
+   */
   private static final int READ_PERCENT = 30;
 
   private static final int IDLE_PERCENT = 15;
@@ -111,7 +114,8 @@ final class CallDrawer<S> {
     var entry = new Entry(question.process(), call, Outcome.UNKNOWN, question.line(), 0);
     boolean isRead = isFinal || isOpening || spec.isQuery(call);
     hasMadeRead |= isRead;
-    openCalls.put(question.driver(), new OpenCall(entry, isRead, !steps.isEmpty(), changes(from, call)));
+    openCalls.put(
+        question.driver(), new OpenCall(entry, isRead, !steps.isEmpty(), changes(from, call)));
     if (!spec.isQuery(call)) {
       entriesByLine.put(entry.invoked(), entry);
     }
