@@ -41,7 +41,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -454,10 +453,7 @@ public final class Drive {
             report.assessment(),
             ModelDrive.title(design, classes.getLast()) + "  " + report.text());
     if (report.assessment().isWithheld()) {
-      result =
-          result.withNote(
-              "Remove the cause, or take the risk with Design.strict(\"%s\")."
-                  .formatted(String.join("\", \"", new LinkedHashSet<>(result.warningCodes()))));
+      result = result.withMethodsForCodes();
     } else if (result.verdict() == Verdict.HOLDS && result.warnings().isEmpty()) {
       System.out.println(result);
     }
@@ -471,7 +467,9 @@ public final class Drive {
         var _ = Serialization.write(copied);
         return copied;
       } catch (UncheckedIOException e) {
-        problem = "it captures an object of the class " + e.getCause().getMessage();
+        problem =
+            "it captures an object of the class "
+                + Objects.requireNonNull(e.getCause()).getMessage();
       }
     }
     throw new IllegalArgumentException(

@@ -257,7 +257,9 @@ class RaceTest {
     Result result = BUFFER.race(PollsTheNewest::new);
 
     result.assertViolated();
-    assertThat(result.toString()).contains("\"||\"").doesNotContain("thread 1");
+    assertThat(result.toString())
+        .contains("\"||\"", "fail without any threads")
+        .doesNotContain("thread 1");
   }
 
   @Test

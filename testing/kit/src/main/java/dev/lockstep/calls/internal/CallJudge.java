@@ -13,6 +13,7 @@ import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,6 +54,42 @@ public final class CallJudge<S> {
   /** Checks a history within the default budget. */
   public Linearizability check(CallHistory calls) throws HistoryException, InterruptedException {
     return new LinearizabilityEngine(model(), Budget.DEFAULT, 1).check(history(calls));
+  }
+
+  /**
+   * Returns whether the calls fit the spec in the order of their responses, or in that of their
+   * invocations. One of these explains most short histories, and costs far less than a search.
+   */
+  public boolean fitsObviousOrder(CallHistory calls) {
+    List<Entry> ended = new ArrayList<>();
+    List<ActionCall> blocked = new ArrayList<>();
+    for (Entry entry : calls.entries()) {
+      if (entry.hasEnded()) {
+        ended.add(entry);
+      } else if (entry.outcome() instanceof Outcome.Blocked) {
+        blocked.add(entry.call());
+      }
+    }
+    List<Entry> byResponse = new ArrayList<>(ended);
+    byResponse.sort(Comparator.comparingLong(Entry::returned));
+    return fits(byResponse, blocked, calls.variables()) || fits(ended, blocked, calls.variables());
+  }
+
+  private boolean fits(List<Entry> order, List<ActionCall> blocked, Map<String, TlaValue> shown) {
+    List<S> states = spec.withInternalSteps(starts);
+    for (Entry entry : order) {
+      Set<S> targets = new LinkedHashSet<>();
+      for (S state : states) {
+        targets.addAll(spec.after(state, entry.call(), entry.outcome()));
+      }
+      states = spec.withInternalSteps(targets);
+    }
+    return states.stream().anyMatch(state -> mayEndIn(state, blocked, shown));
+  }
+
+  private boolean mayEndIn(S state, List<ActionCall> blocked, Map<String, TlaValue> variables) {
+    return blocked.stream().noneMatch(call -> spec.after(state, call, Outcome.BLOCKED).isEmpty())
+        && spec.shows(state, variables);
   }
 
   /** Returns the model for the results of {@link #history}. */
@@ -146,13 +183,7 @@ public final class CallJudge<S> {
                 END,
                 blocked.isEmpty() ? "" : "blocked: " + text(blocked),
                 text(List.copyOf(new TreeMap<>(variables).entrySet())),
-                state ->
-                    blocked.stream()
-                                .noneMatch(
-                                    call -> spec.after(state, call, Outcome.BLOCKED).isEmpty())
-                            && spec.shows(state, variables)
-                        ? List.of(state)
-                        : List.of()));
+                state -> mayEndIn(state, blocked, variables) ? List.of(state) : List.of()));
   }
 
   private Key define(String function, String argument, String result, Function<S, List<S>> step) {

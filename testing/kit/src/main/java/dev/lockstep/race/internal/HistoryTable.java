@@ -93,16 +93,26 @@ final class HistoryTable {
           && !possible.isEmpty()
           && possible.size() <= MAX_SHOWN_OUTCOMES
           && possible.stream().noneMatch(outcome -> resembles(outcome, entry.outcome()))) {
-        return "%s The spec gives %s only these outcomes: %s."
+        return "%s In the spec, %s can only %s."
             .formatted(
                 text,
                 entry.call(),
-                possible.stream().map(Outcome::toString).collect(Collectors.joining("; ")));
+                possible.stream().map(HistoryTable::verb).collect(Collectors.joining(" or ")));
       }
     }
     return history.entries().stream().allMatch(Entry::hasEnded)
         ? text
         : text + " A call may stay blocked only if the spec disables it in the end.";
+  }
+
+  private static String verb(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Returned returned ->
+          returned.values().isEmpty() ? "succeed" : "return " + outcome;
+      case Outcome.Threw _ -> outcome.toString().replaceFirst("threw", "throw");
+      case Outcome.Refused _ -> "refuse";
+      case Outcome.Blocked _, Outcome.Unknown _ -> "block";
+    };
   }
 
   /**

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntBinaryOperator;
 import java.util.stream.Collectors;
 
 /** One test of a driver with threads. This class is not thread-safe. */
@@ -86,7 +86,8 @@ public final class Race<S> {
     for (long end = FIRST_ROUND_SCHEDULES; suspect.isEmpty(); end *= 4) {
       suspect =
           testDrawn(generator, Math.min(end, request.schedules())).or(this::testWithStaleReads);
-      if (schedules < end || schedules >= request.schedules()) {
+      // If no calls have overlapped by now, the code has nothing that could be preempted.
+      if (schedules < end || schedules >= request.schedules() || !coverage.hasOverlap()) {
         break;
       }
     }
@@ -103,11 +104,14 @@ public final class Race<S> {
       Scenario scenario = generator.next().orElse(null);
       if (scenario != null) {
         useless = 0;
-        int effort = scenario.threads().stream().mapToInt(List::size).sum() - 1;
+        int calls = scenario.callsInThreads();
         int repeated = 2 * tried.getOrDefault(scenario, 0);
         int most = (int) Math.min(request.schedules() - schedules, MAX_SCENARIO_SCHEDULES);
         suspect =
-            test(scenario, found -> Math.min(most, Math.max(repeated, length(found, effort))));
+            test(
+                scenario,
+                (conflicts, others) ->
+                    Math.min(most, Math.max(repeated, length(conflicts, others, calls))));
       }
     }
     return suspect;
@@ -119,7 +123,7 @@ public final class Race<S> {
       Scenario scenario = racy.removeFirst();
       ScheduleSearch search = search(scenario, /* staleReads= */ true);
       int length = tried.getOrDefault(scenario, 0);
-      Optional<Suspect> suspect = search.run(_ -> length);
+      Optional<Suspect> suspect = search.run((_, _) -> length);
       staleSchedules += search.schedules();
       if (suspect.isPresent()) {
         return suspect;
@@ -129,9 +133,15 @@ public final class Race<S> {
     return Optional.empty();
   }
 
-  /** Returns the number of schedules for a scenario that has this many conflicting steps. */
-  static int length(int conflicts, int effort) {
-    return conflicts + 4 + (1 + conflicts / 4) * effort;
+  /**
+   * Returns the number of schedules for a drawn scenario. One with two calls tries many of its
+   * other steps, while a larger one gets more random schedules, which can preempt several times.
+   */
+  private static int length(int conflicts, int others, int calls) {
+    return conflicts
+        + Math.min(2 * others, 96 / (calls * calls))
+        + 3
+        + (1 + conflicts / 4) * (calls - 1);
   }
 
   private Report replay(Scenario scenario) {
@@ -143,7 +153,7 @@ public final class Race<S> {
     if (!problem.isEmpty()) {
       throw new IllegalArgumentException("this scenario cannot be run, because " + problem);
     }
-    return test(scenario, _ -> (int) Math.min(Integer.MAX_VALUE, request.schedules()))
+    return test(scenario, (_, _) -> (int) Math.min(Integer.MAX_VALUE, request.schedules()))
         .or(this::testWithStaleReads)
         .map(suspect -> report(suspect, /* shrinks= */ false))
         .orElseGet(() -> withoutFailure(Set.of()));
@@ -164,7 +174,7 @@ public final class Race<S> {
     }
   }
 
-  private Optional<Suspect> test(Scenario scenario, IntUnaryOperator length) {
+  private Optional<Suspect> test(Scenario scenario, IntBinaryOperator length) {
     ScheduleSearch search = search(scenario, /* staleReads= */ false);
     Optional<Suspect> suspect = search.run(length);
     schedules += search.schedules();
@@ -232,7 +242,7 @@ public final class Race<S> {
                 ? TextFormats.word(assessment.verdict()) + scope()
                 : heading(assessment))
             + confirmed.map(found -> details(found, assessment)).orElse("")
-            + "\n\nTo repeat this scenario, add this to driver(...):\n  "
+            + "\n\nTo repeat this scenario, call this on the design:\n  .driver(...)"
             + (request.seed() == 0 ? "" : ".seed(" + request.seed() + "L)")
             + ".race("
             + suspect.runs().scenario().toJava()

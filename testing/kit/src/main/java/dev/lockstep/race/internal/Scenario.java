@@ -2,7 +2,6 @@ package dev.lockstep.race.internal;
 
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.tlc.internal.spec.ActionCall;
-import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,8 +15,7 @@ import java.util.Set;
  * @param after the calls after all threads have ended
  */
 record Scenario(
-    int start, List<ActionCall> before, List<List<ActionCall>> threads, List<ActionCall> after)
-    implements Serializable {
+    int start, List<ActionCall> before, List<List<ActionCall>> threads, List<ActionCall> after) {
   /** The thread of the calls in {@link #before}. Those of {@link #threads} count from 1. */
   static final int BEFORE = 0;
 
@@ -37,16 +35,22 @@ record Scenario(
 
   /** Returns the scenario with the given calls, in which each thread keeps their order. */
   static Scenario of(int start, List<Placed> calls) {
+    List<ActionCall> before = new ArrayList<>();
     List<List<ActionCall>> threads = new ArrayList<>();
-    int last = calls.stream().mapToInt(Placed::thread).max().orElse(0);
-    for (int thread = 1; thread <= last; thread++) {
-      threads.add(callsOf(thread, calls));
+    List<ActionCall> after = new ArrayList<>();
+    for (Placed placed : calls) {
+      int thread = placed.thread();
+      while (threads.size() < thread) {
+        threads.add(new ArrayList<>());
+      }
+      (thread == BEFORE ? before : thread == AFTER ? after : threads.get(thread - 1))
+          .add(placed.call());
     }
-    return new Scenario(start, callsOf(BEFORE, calls), threads, callsOf(AFTER, calls));
+    return new Scenario(start, before, threads, after);
   }
 
-  private static List<ActionCall> callsOf(int thread, List<Placed> calls) {
-    return calls.stream().filter(each -> each.thread() == thread).map(Placed::call).toList();
+  int callsInThreads() {
+    return threads.stream().mapToInt(List::size).sum();
   }
 
   /** Returns all calls: those before, those of each thread, and those afterwards. */

@@ -10,7 +10,6 @@ import dev.lockstep.race.internal.ScenarioTask.Output;
 import dev.lockstep.scheduler.internal.explore.Subject;
 import dev.lockstep.scheduler.internal.run.RunOptions;
 import dev.lockstep.scheduler.internal.run.RunResult;
-import dev.lockstep.scheduler.internal.run.Serialization;
 import dev.lockstep.scheduler.internal.run.UnreadException;
 import dev.lockstep.tlc.Verdict;
 import java.nio.ByteBuffer;
@@ -66,18 +65,18 @@ final class ScenarioRuns<S> implements Subject {
   private Judged judged(RunResult completed) {
     return judged.computeIfAbsent(
         ByteBuffer.wrap(completed.serializedOutput()),
-        _ -> {
-          ClassLoader loader = getClass().getClassLoader();
-          return judged((Output) Serialization.read((byte[]) completed.output(loader), loader));
-        });
+        _ -> judged(RaceCodec.readOutput((String) completed.output(getClass().getClassLoader()))));
   }
 
   private Judged judged(Output output) {
     String misfit = output.misfit();
     if (misfit.isEmpty()) {
       try {
-        Linearizability found = Failures.unchecked(() -> judge.check(output.history()));
         race.coverage().add(output.history());
+        if (judge.fitsObviousOrder(output.history())) {
+          return new Judged(output, Assessment.of(Verdict.HOLDS, List.of()), "");
+        }
+        Linearizability found = Failures.unchecked(() -> judge.check(output.history()));
         var reason = found.exhausted().map(ResultCode.BUDGET_EXHAUSTED::with);
         return new Judged(output, new Assessment(found.verdict(), reason, List.of()), "");
       } catch (AdapterException e) {
@@ -92,6 +91,7 @@ final class ScenarioRuns<S> implements Subject {
     Judged known = judged(completed);
     return HistoryTable.format(known.output().history())
         + "\n\n"
+        + (scenario.threads().size() < 2 ? "These calls fail without any threads. " : "")
         + (known.misfit().isEmpty()
             ? HistoryTable.explain(known.output().history(), race.orders(scenario))
             : "The code has a value that it cannot have without threads: " + known.misfit());

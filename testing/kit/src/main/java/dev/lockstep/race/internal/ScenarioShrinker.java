@@ -69,7 +69,8 @@ final class ScenarioShrinker {
     ScheduleSearch search = race.search(scenario, best.options().staleReads());
     // A failure that was hard to find may be as hard to find again.
     Optional<Suspect> found =
-        search.run(conflicts -> Math.max(Race.length(conflicts, 1), 2 * best.position()));
+        search.run(
+            (conflicts, others) -> Math.max(conflicts + 2 * others + 8, 2 * best.position()));
     schedules += search.schedules();
     found = found.filter(other -> other.result().ending() == best.result().ending());
     best = found.orElse(best);

@@ -15,7 +15,6 @@ import dev.lockstep.value.TlaValue;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,11 +32,6 @@ final class ScenarioTask implements Task {
 
   private static byte[] programBytes = new byte[0];
 
-  /** The serialised outputs of the last scenario, most of whose schedules have the same few. */
-  private static final Map<Output, byte[]> OUTPUTS = new HashMap<>();
-
-  private static @Nullable Scenario lastScenario;
-
   /**
    * The parts of a race that all scenarios from one initial state share.
    *
@@ -46,16 +40,25 @@ final class ScenarioTask implements Task {
    */
   record Program(Serializable factory, Caller caller, long timeoutMillis) implements Serializable {}
 
-  /** A scenario, with a serialised {@link Program}. */
-  @SuppressWarnings("ArrayRecordComponent") // Inputs are not compared.
-  record Input(byte[] program, Scenario scenario) implements Serializable {}
+  /** The input of a run. All runs of a batch share one copy. */
+  static final class Input implements Serializable {
+    private final byte[] program;
+    private final String text;
+    private transient @Nullable Scenario scenario;
+
+    /** Creates the input for a serialised {@link Program}. */
+    Input(byte[] program, Scenario scenario) {
+      this.program = program;
+      this.text = RaceCodec.write(scenario);
+    }
+  }
 
   /**
-   * The result of a run, which the task returns as the bytes of its serialised form.
+   * The result of a run, which the task returns as a string of {@link RaceCodec}.
    *
    * @param misfit why a value of the driver could not be converted, or the empty string
    */
-  record Output(CallHistory history, String misfit) implements Serializable {}
+  record Output(CallHistory history, String misfit) {}
 
   private final List<Entry> entries = new ArrayList<>();
   private long time;
@@ -64,21 +67,14 @@ final class ScenarioTask implements Task {
   @Override
   public Serializable run(Serializable given) throws Throwable {
     Input input = (Input) given;
-    if (program == null || !Arrays.equals(programBytes, input.program())) {
-      program = (Program) Serialization.read(input.program(), getClass().getClassLoader());
-      programBytes = input.program();
+    if (program == null || !Arrays.equals(programBytes, input.program)) {
+      program = (Program) Serialization.read(input.program, getClass().getClassLoader());
+      programBytes = input.program;
     }
-    if (!input.scenario().equals(lastScenario)) {
-      lastScenario = input.scenario();
-      OUTPUTS.clear();
+    if (input.scenario == null) {
+      input.scenario = RaceCodec.readScenario(input.text);
     }
-    Output output = run(program, input.scenario());
-    byte[] bytes = OUTPUTS.get(output);
-    if (bytes == null) {
-      bytes = Simulation.outside(() -> Serialization.write(output));
-      OUTPUTS.put(output, bytes);
-    }
-    return bytes;
+    return RaceCodec.write(run(program, input.scenario));
   }
 
   private Output run(Program program, Scenario scenario) throws Exception {
@@ -110,7 +106,7 @@ final class ScenarioTask implements Task {
     } else if (Simulation.isTraced()) {
       Simulation.note("finds that calls stay blocked:" + indent(Simulation.describeWaits()));
     }
-    return new Output(new CallHistory(List.copyOf(entries), variables), misfit);
+    return new Output(new CallHistory(entries, variables), misfit);
   }
 
   @SuppressWarnings("unchecked") // The type of a factory is part of the API.

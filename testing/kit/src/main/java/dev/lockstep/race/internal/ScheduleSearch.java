@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntBinaryOperator;
 
 /**
  * The search for a failing schedule of one scenario. A race has thousands of scenarios, so this
@@ -63,12 +63,15 @@ final class ScheduleSearch {
   /**
    * Runs schedules until one does not hold.
    *
-   * @param length returns the number of schedules for the number of conflicting steps
+   * @param length returns the number of schedules for the numbers of conflicting and other steps
    */
-  Optional<Suspect> run(IntUnaryOperator length) {
+  Optional<Suspect> run(IntBinaryOperator length) {
     Optional<Suspect> suspect =
         runAll(ORDERS.stream().map(seed -> options(seed).withSurvey(true)).toList());
-    int end = runs.scenario().threads().size() < 2 ? 0 : length.applyAsInt(conflicting.size());
+    int end =
+        runs.scenario().threads().size() < 2
+            ? 0
+            : length.applyAsInt(conflicting.size(), others.size());
     while (suspect.isEmpty() && done < end && runs.hasTimeLeft()) {
       List<RunOptions> batch = new ArrayList<>();
       int size = Math.min(Math.clamp(2L * done, FIRST_BATCH, MAX_BATCH), end - done);
@@ -84,20 +87,20 @@ final class ScheduleSearch {
     if (number < conflicting.size()) {
       return conflicting.get(number);
     }
-    int kind = (number - conflicting.size()) % 4;
-    if (kind == 0 && !others.isEmpty()) {
-      // The conflict of such a step may lie inside the JDK.
+    if ((number - conflicting.size()) % 2 == 0 && !others.isEmpty()) {
+      // The conflict of such a step may lie inside the JDK, as that of a field's updater does.
       return others.remove(random.nextInt(others.size()));
     }
+    int kind = random.nextInt(3);
     // The small seeds stand for fixed orders.
     long seed = random.nextLong(10, 1L << 40);
-    if (kind == 1 && !conflicting.isEmpty()) {
+    if (kind == 0 && !conflicting.isEmpty()) {
       RunOptions delayed = conflicting.get(random.nextInt(conflicting.size()));
       Delay delay = Objects.requireNonNull(delayed.delay());
       return (random.nextBoolean() ? delayed : options(seed).withPreemptionSites(sites))
           .withDelay(delay.withConflicts(1 + random.nextInt(MAX_CONFLICTS)));
     }
-    return kind == 3 ? options(seed) : options(seed).withPreemptionSites(sites);
+    return kind == 1 ? options(seed) : options(seed).withPreemptionSites(sites);
   }
 
   private Optional<Suspect> runAll(List<RunOptions> batch) {
@@ -130,9 +133,13 @@ final class ScheduleSearch {
         conflicting.add(options(order).withDelay(delay));
       }
     }
-    result.survey().others().stream()
-        .filter(delay -> delay.thread() != 0)
-        .forEach(delay -> others.add(options(order).withDelay(delay)));
+    List<Delay> rest = result.survey().others();
+    for (Delay delay : rest) {
+      // No thread is left to overtake the last one, and the other order delays it.
+      if (delay.thread() != 0 && delay.thread() != rest.getLast().thread()) {
+        others.add(options(order).withDelay(delay));
+      }
+    }
   }
 
   private RunOptions options(long seed) {
