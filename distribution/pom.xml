@@ -197,8 +197,6 @@
                       <artifactId>asm</artifactId>
                       <version>${asm.old.version}</version>
                     </artifactItem>
-                      <version>${asm.old.version}</version>
-                    </artifactItem>
                     <artifactItem>
                       <groupId>org.ow2.asm</groupId>
                       <artifactId>asm-tree</artifactId>
