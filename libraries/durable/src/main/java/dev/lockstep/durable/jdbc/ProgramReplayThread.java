@@ -122,6 +122,13 @@ final class ProgramReplayThread {
     return isDropped;
   }
 
+  /** Gives up the execution if a transactional step is running, which rolls that step back. */
+  synchronized void giveUpTransaction() {
+    if (isInTransaction) {
+      var _ = giveUp();
+    }
+  }
+
   boolean isOver() {
     return isOver;
   }

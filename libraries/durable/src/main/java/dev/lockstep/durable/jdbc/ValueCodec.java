@@ -30,6 +30,7 @@ import dev.lockstep.durable.jdbc.internal.value.ZoneModule;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -89,7 +90,7 @@ final class ValueCodec {
     if (!(value instanceof String)) {
       text = withNumbers(text, value, Object.class);
     }
-    text = fingerprint.withNote(check.withListsNote(text), fields.parts(value));
+    text = fingerprint.withNote(check.withListsNote(text), check.copiedParts);
     // The reader may declare a set where this value has a list.
     return asAnswer(
         text.indexOf(',') < 0 || value instanceof String
@@ -146,9 +147,13 @@ final class ValueCodec {
   private final class Check implements ValueComparison.Codec {
 
     private final StringBuilder subtypes = new StringBuilder();
+    private final Set<String> keyPairs = new HashSet<>();
     private final Set<Class<?>> classes = new HashSet<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
     private boolean keptLists;
+
+    /** The parts that a reader gets if it declares the classes of an answer. */
+    private final List<Object> copiedParts = new ArrayList<>();
 
     String withListsNote(String text) {
       return keptLists ? WhitespaceNotes.withPair(text, LISTS, "1") : text;
@@ -215,6 +220,15 @@ final class ValueCodec {
       Class<?> type =
           value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
       Collection<?> contents = ValueFields.contents(value);
+      if (value instanceof Map<?, ?> map) {
+        // The pairs of a key's class must not be taken for those of a value.
+        Difference inKeys = new Check().undeclared(map.keySet());
+        if (inKeys != null) {
+          return inKeys.within(".keySet()");
+        }
+        RecordedSubtypes.pairsOfKeys(map).stream().filter(keyPairs::add).forEach(subtypes::append);
+        contents = map.values();
+      }
       if (contents != null) {
         return contents.stream()
             .filter(Objects::nonNull)
@@ -233,7 +247,16 @@ final class ValueCodec {
         Class<?>[] arguments = new Class<?>[type.getTypeParameters().length];
         Arrays.fill(arguments, ValueComparison.Undeclared.class);
         JavaType declared = mapper.getTypeFactory().constructParametricType(type, arguments);
-        return readBack("", own, value, type, declared).difference();
+        Copy copy = readBack("", own, value, type, declared);
+        if (arguments.length == 0) {
+          copiedParts.addAll(copy.parts());
+        } else if (OrderFingerprint.hasHiddenOrder(value)) {
+          return new Difference(
+              "",
+              "the order of a " + type.getName() + " depends on types that only its reader knows",
+              "Put it into a record, or use a List or a Map");
+        }
+        return copy.difference();
       } catch (ValueException unreadable) {
         // No reader can declare this class, so each gets a conversion that it checks itself.
         return null;
@@ -265,7 +288,7 @@ final class ValueCodec {
     try {
       return given == null || again == null || given.equals(again)
           ? null
-          : Conversion.compare(given, again, pathsIn(result, type).maps());
+          : Conversion.compare(given, again, pathsIn(result, type)::hasWholeMaps);
     } catch (IOException notStandardJson) {
       return null;
     }
@@ -318,8 +341,9 @@ final class ValueCodec {
     if (pairs.isEmpty() && written.equals(type)) {
       return;
     }
+    List<Object> parts = fields.parts(back);
     if (hasReorderedList(text, type, back)
-        || (written.equals(type) && fingerprint.isReordered(text, back))) {
+        || (written.equals(type) && fingerprint.isReordered(text, parts))) {
       String problem =
           "a collection has come back in another order, so a replay could repeat steps";
       refuse(description, new Difference("", problem, HashStability.ADVICE));
@@ -330,7 +354,6 @@ final class ValueCodec {
       Difference _ = check.run(() -> check.undeclared(original));
       pairs += check.subtypes;
     }
-    List<Object> parts = fields.parts(back);
     boolean isExact = WhitespaceNotes.valueOf(text, EXACT) != null;
     refuse(
         description,

@@ -321,6 +321,7 @@ final class Worker {
     wasInterrupted =
         wasInterrupted || !waitWhile(() -> !leases.isIdle() && System.nanoTime() - end < 0);
     for (ProgramReplay run : running.values()) {
+      run.thread().giveUpTransaction();
       // No action can begin any more.
       if (!run.thread().isInAction()) {
         claims.release(run.row());
@@ -329,7 +330,7 @@ final class Worker {
     }
     if (!leases.close() && !wasInterrupted && !isJvmEnding()) {
       String message =
-          ("close() waits for a step of the executions %s, which ignores its interrupt and needs"
+          ("close() waits for a step of the executions %s, which still runs and needs"
                   + " the data source for its lease. Give what it waits for a timeout of its own."
                   + " To stop waiting, end the process")
               .formatted(leases.executions());

@@ -169,6 +169,27 @@ class TimedAttemptTest {
   }
 
   @Test
+  @Tag("long")
+  void close_interrupts_a_transactional_step_and_records_no_failure() throws InterruptedException {
+    InTransaction<String> waiting =
+        connection -> {
+          goOn.acquire();
+          return "done";
+        };
+    Durable durable =
+        fixture.startRunning((context, input) -> context.transact("book", String.class, waiting));
+    durable.run("e", "p", "", LONG);
+    DurableFixture.until(goOn::hasQueuedThreads);
+
+    durable.close();
+
+    Durable other = fixture.start(fixture.builder().concurrency(0));
+    assertThat(other.status("e").taskState()).isEqualTo(TaskState.PENDING);
+    assertThat(other.status("e").steps()).isEmpty();
+    SpecRuns.assertIsRun(other, "e");
+  }
+
+  @Test
   @Tag("ci")
   void close_waits_for_the_step_and_then_gives_the_execution_back() throws InterruptedException {
     Durable durable = startHanging();

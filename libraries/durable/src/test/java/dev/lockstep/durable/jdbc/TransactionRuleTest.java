@@ -139,6 +139,11 @@ class TransactionRuleTest {
   }
 
   private void withAnyManager(Effect besideWrite, Effect besideAnotherDatabase) {
+    row("first call of a template", JOINED, () -> template(this::call, this::end));
+    row(
+        "method with SQL through a proxy",
+        JOINED,
+        () -> method(this::writeThroughProxies, this::call, this::end));
     row("template", JOINED, () -> template(this::write, this::call, this::end));
     row("method", JOINED, () -> method(this::call, this::end));
     row("inner method", JOINED, () -> method(() -> method(this::call), this::end));
@@ -200,7 +205,7 @@ class TransactionRuleTest {
         "method with afterCommit",
         JOINED,
         () -> method(afterCommit(), this::write, this::call, this::end));
-    row("first call of a template", JOINED, () -> template(afterCommit(), this::call, this::end));
+    row("template with afterCommit", JOINED, () -> template(afterCommit(), this::call, this::end));
     row("afterCommit", STORED, () -> method(afterCommit(this::call, this::await)));
     row(
         "afterCommit of a read-only method",
@@ -219,11 +224,11 @@ class TransactionRuleTest {
     row(
         "listener with a template that has written",
         isManual ? REFUSED : AT_CLEANUP,
-        () -> method(listener(this::templateThatMayNotCommit)));
+        () -> method(listener(() -> template(this::write, this::call))));
     row(
-        "first call of a template",
-        isManual ? REFUSED : JOINED,
-        () -> template(this::call, this::end));
+        "listener with a template that has REQUIRES_NEW",
+        JOINED,
+        () -> method(listener(() -> template(PROPAGATION_REQUIRES_NEW, this::call, this::end))));
     row(
         "template with afterCommit",
         tellsEnd ? JOINED : REFUSED,
@@ -264,7 +269,7 @@ class TransactionRuleTest {
     row(
         "listener with a template",
         inUnclearListener,
-        () -> method(listener(() -> template(this::call, this::end))));
+        () -> method(listener(() -> template(this::call, isManual ? () -> {} : this::end))));
     row(
         "listener with a template, after another has failed",
         inUnclearListener,
@@ -363,15 +368,6 @@ class TransactionRuleTest {
     callOn(durable.joining(DataSourceUtils.getConnection(pool)));
   }
 
-  private void templateThatMayNotCommit() {
-    try {
-      template(this::write, this::call);
-    } catch (IllegalStateException e) {
-      assertThat(e).hasMessageContaining("Give it REQUIRES_NEW");
-      onReturn = REFUSED;
-    }
-  }
-
   private void callBesideMyBatis() {
     TransactionSynchronizationManager.bindResource(this, new SqlSessionHolder());
     try {
@@ -433,6 +429,14 @@ class TransactionRuleTest {
     new JdbcTemplate(pool).queryForList("SELECT * FROM note");
   }
 
+  /** Uses several proxies, because their hash codes decide whether Spring lists one first. */
+  private void writeThroughProxies() {
+    for (int i = 0; i < 8; i++) {
+      new JdbcTemplate(new TransactionAwareDataSourceProxy(pool))
+          .update("INSERT INTO note VALUES (1)");
+    }
+  }
+
   private void otherCall() {
     durable.run("before " + id, "p", "", LONG);
   }
@@ -481,7 +485,17 @@ class TransactionRuleTest {
   }
 
   private void template(Runnable... parts) {
-    new TransactionTemplate(manager).executeWithoutResult(status -> all(parts).run());
+    template(PROPAGATION_REQUIRED, parts);
+  }
+
+  private void template(int propagation, Runnable... parts) {
+    try {
+      new TransactionTemplate(manager, new DefaultTransactionAttribute(propagation))
+          .executeWithoutResult(status -> all(parts).run());
+    } catch (IllegalStateException e) {
+      assertThat(e).hasMessageContaining("Give it REQUIRES_NEW");
+      onReturn = REFUSED;
+    }
   }
 
   private static void onAnotherDatabase(Runnable work) {

@@ -123,6 +123,8 @@ class UnwrappedConnectionTest extends OnEachDatabase {
       strings = {
         "ROLLBACK",
         "abort",
+        "VALUES ($€$it's$€$); ROLLBACK",
+        "SELECT E'a'\n'b\\''; ROLLBACK",
         "CLOSE ALL; COMMIT",
         "SELECT '\\'; ROLLBACK WORK",
         "SELECT E'\\''; /* a /* nested */ comment's end */ ROLLBACK",

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -576,7 +577,7 @@ class ValueComparisonTest {
       assertThat(answer(alone, value.getClass())).isEqualTo(value);
       assertThatExceptionOfType(ValueException.class)
           .isThrownBy(() -> answer(alone, Object.class))
-          .withMessageContaining("would come back as a string or a number");
+          .withMessageContaining("would come back as a string, a number or a list");
       assertThatExceptionOfType(ValueException.class).isThrownBy(() -> answer(inMap, Map.class));
       // An earlier release has stored the answer.
       assertThat(answer(withoutNote(inMap), Map.class)).isInstanceOf(Map.class);
@@ -599,6 +600,67 @@ class ValueComparisonTest {
         .isThrownBy(() -> json.checkRead("it", text, UUID.class, Object.class, back));
   }
 
+  record Envelope<T>(UUID id, T payload) {}
+
+  @Test
+  void a_type_argument_that_is_object_or_missing_does_not_turn_an_answer_into_a_string() {
+    Envelope<UUID> envelope = new Envelope<>(new UUID(1, 2), new UUID(3, 4));
+    String text = json.write("it", envelope);
+
+    assertThat(answer(text, new TypeReference<Envelope<UUID>>() {}.getType())).isEqualTo(envelope);
+    for (Type type : List.of(Envelope.class, new TypeReference<Envelope<Object>>() {}.getType())) {
+      assertThatExceptionOfType(ValueException.class).isThrownBy(() -> answer(text, type));
+    }
+  }
+
+  @Test
+  void keys_and_values_of_an_answer_each_need_their_own_type() {
+    UUID id = new UUID(1, 2);
+    Type byId = new TypeReference<Map<UUID, Object>>() {}.getType();
+
+    assertThat(answer(json.write("it", Map.of(id, "x")), byId)).isEqualTo(Map.of(id, "x"));
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> answer(json.write("it", Map.of(id, id)), byId));
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> answer(json.write("it", Map.of(1, "x")), Map.class));
+  }
+
+  record Item(String sku, int id) {}
+
+  @Test
+  void a_tree_is_converted_although_its_reader_has_another_order() throws Exception {
+    String text = json.write("it", new ObjectMapper().readTree("{\"sku\":\"x\",\"id\":2}"));
+
+    assertThat(answer(text, Item.class)).isEqualTo(new Item("x", 2));
+    assertThat(answer(text, TreeMap.class)).isEqualTo(Map.of("id", 2, "sku", "x"));
+  }
+
+  @Test
+  void a_key_may_be_spelt_in_another_way_if_its_value_is_kept() {
+    Type type = new TypeReference<Map<Integer, Long>>() {}.getType();
+
+    assertThat(answer(json.write("it", Map.of("01", 5, "2", 6)), type))
+        .isEqualTo(Map.of(1, 5L, 2, 6L));
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> answer(json.write("it", Map.of("01", 19.99)), type));
+  }
+
+  @Test
+  void a_mapper_that_omits_empty_values_loses_no_key() throws Exception {
+    ObjectMapper mapper =
+        new ObjectMapper()
+            .setDefaultPropertyInclusion(
+                JsonInclude.Value.construct(
+                    JsonInclude.Include.NON_EMPTY, JsonInclude.Include.NON_EMPTY));
+    ValueCodec omitting = new ValueCodec(mapper);
+    String text = omitting.write("it", mapper.readTree("{\"b\":\"\",\"a\":\"x\"}"));
+    Object back = omitting.read("it", text, Map.class);
+
+    omitting.checkRead("it", text, Map.class, Map.class, back);
+
+    assertThat(back).isEqualTo(Map.of("b", "", "a", "x"));
+  }
+
   record Seats(Map<Integer, String> byNumber) {}
 
   @Test
@@ -610,7 +672,7 @@ class ValueComparisonTest {
         .isEqualTo(new Seats(Map.of(1, "Ann", 2, "Bob")));
     assertThatExceptionOfType(ValueException.class)
         .isThrownBy(() -> answer(json.write("it", merging), Seats.class))
-        .withMessageContaining("at value.byNumber, the key \"01\"");
+        .withMessageContaining("at value.byNumber, a map with 2 keys");
     assertThatExceptionOfType(ValueException.class)
         .isThrownBy(() -> json.write("an input", merging, Seats.class));
     Type numbered = new TypeReference<Map<Integer, String>>() {}.getType();

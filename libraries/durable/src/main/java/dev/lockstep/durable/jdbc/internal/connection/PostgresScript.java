@@ -9,7 +9,8 @@ final class PostgresScript {
   /** Matches a quoted text, a line comment or the start of a block comment. */
   private static final Pattern QUOTED_OR_COMMENT =
       Pattern.compile(
-          "(?sU)(?<![\\w$])(?:[Ee]'(?:[^'\\\\]++|\\\\.|'')*+'|(\\$(?!\\d)\\w*+\\$).*?\\1)"
+          "(?s)(?<![\\w$\\P{ASCII}])(?:[Ee]'(?:[^'\\\\]++|\\\\.|'\\s*+')*+'"
+              + "|(\\$(?!\\d)[\\w\\P{ASCII}]*+\\$).*?\\1)"
               + "|'[^']*+'|\"[^\"]*+\"|--[^\\n\\r]*+|/\\*");
 
   private static final Pattern COMMENT_DELIMITER = Pattern.compile("/\\*|\\*/");

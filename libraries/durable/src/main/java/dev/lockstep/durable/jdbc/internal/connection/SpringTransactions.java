@@ -11,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -254,7 +255,7 @@ public final class SpringTransactions {
     boolean isOpen =
         mayBeAfterCommit
             ? isInMethod && restoresAutoCommit
-            : isCertain || (isOnlyTransaction() && hasChanges(bound.connection()));
+            : isCertain || (isOnlyTransaction() && !ask(bound.holder(), "isRollbackOnly"));
     if (isOpen && own == null && isOnlyTransaction()) {
       Class<?>[] types = {callbackType};
       Object observer =
@@ -379,7 +380,17 @@ public final class SpringTransactions {
   }
 
   private Map<?, ?> resources() {
-    return (Map<?, ?>) get(manager, "getResourceMap");
+    Map<?, ?> bound = (Map<?, ?>) get(manager, "getResourceMap");
+    Map<?, ?> distinct = new IdentityHashMap<>(bound);
+    // SQL through a TransactionAwareDataSourceProxy binds its target's connection a second time.
+    distinct
+        .keySet()
+        .removeIf(
+            key ->
+                key instanceof DataSource source
+                    && isInstance(source, "TransactionAwareDataSourceProxy")
+                    && bound.containsKey(withoutProxy(source)));
+    return distinct;
   }
 
   private Class<?> load(String name) throws ClassNotFoundException {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class CanonicalJson {
   /** Finds the paths of the sets and the maps in a value while the value is being serialized. */
   public static final class PathFinder {
 
-    private final Set<String> maps = new HashSet<>();
+    private final Map<String, Boolean> isMap = new HashMap<>();
     private final Set<String> unordered = new HashSet<>();
     private final Set<String> ordered = new HashSet<>();
 
@@ -104,11 +105,13 @@ public final class CanonicalJson {
         }
 
         @Override
-        public void writeStartObject(Object value) throws IOException {
-          if (value instanceof Map) {
-            maps.add(path(getOutputContext()));
-          }
-          super.writeStartObject(value);
+        public void writeEndObject() throws IOException {
+          JsonStreamContext object = getOutputContext();
+          boolean isWhole =
+              object.getCurrentValue() instanceof Map<?, ?> map
+                  && map.size() <= object.getEntryCount();
+          isMap.merge(path(object.getParent()), isWhole, Boolean::logicalAnd);
+          super.writeEndObject();
         }
       };
     }
@@ -118,9 +121,9 @@ public final class CanonicalJson {
       return unordered.stream().filter(path -> !ordered.contains(path)).collect(Collectors.toSet());
     }
 
-    /** Returns the paths at which maps were written. */
-    public Set<String> maps() {
-      return maps;
+    /** Returns whether only maps were written at a path, each with all its entries. */
+    public boolean hasWholeMaps(String path) {
+      return isMap.getOrDefault(path, false);
     }
 
     private static boolean isUnordered(JsonStreamContext array) {

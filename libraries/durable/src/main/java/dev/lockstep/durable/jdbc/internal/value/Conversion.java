@@ -1,72 +1,58 @@
 package dev.lockstep.durable.jdbc.internal.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a value that is read as another type than it was written as, such as a map that is read as
- * a record. Its JSON is compared with that of the result. No digit, truth value, element or key of
- * a map may be lost. The reader's type decides what a string means, and which fields it skips.
+ * a record. Its JSON is compared with that of the result. No digit, truth value, element or entry
+ * of a map may be lost. The reader's type decides what a string means, and which fields it skips.
  */
 public final class Conversion {
 
   private static final String ADVICE = "Pass a value of the type that the program declares";
 
-  private final Set<String> maps;
+  private final Predicate<String> isMap;
 
-  private Conversion(Set<String> maps) {
-    this.maps = maps;
+  private Conversion(Predicate<String> isMap) {
+    this.isMap = isMap;
   }
 
   /**
    * Returns the first loss between the JSON that was read and that of the result, if any.
    *
-   * @param maps the {@linkplain CanonicalJson paths} of the maps in the result
+   * @param isMap tests whether a {@linkplain CanonicalJson path} of the result leads to a map
    */
-  public static @Nullable Difference compare(String given, String result, Set<String> maps)
+  public static @Nullable Difference compare(String given, String result, Predicate<String> isMap)
       throws IOException {
-    return new Conversion(maps).compare(CanonicalJson.tree(given), CanonicalJson.tree(result), "");
+    return new Conversion(isMap).compare(CanonicalJson.tree(given), CanonicalJson.tree(result), "");
   }
 
   private @Nullable Difference compare(JsonNode given, JsonNode result, String path) {
     if (given.isObject() && result.isObject()) {
-      for (Iterator<String> names = given.fieldNames(); names.hasNext(); ) {
-        String name = names.next();
-        String key = CanonicalJson.quoted(name);
-        if (!result.has(name) && given.hasNonNull(name) && maps.contains(path)) {
-          // Keys such as "1" and "01" would merge.
-          return Difference.of("the key " + key, "another key, or not at all", ADVICE);
-        }
-        Difference loss =
-            result.has(name) ? compare(given.get(name), result.get(name), path + key) : null;
+      for (Map.Entry<String, JsonNode> field : given.properties()) {
+        JsonNode kept = result.get(field.getKey());
+        String inner = path + CanonicalJson.quoted(field.getKey());
+        Difference loss = kept == null ? null : compare(field.getValue(), kept, inner);
         if (loss != null) {
-          return loss.within("." + name);
+          return loss.within("." + field.getKey());
         }
       }
-      return null;
+      return isMap.test(path) ? compareOtherKeys(given, result, path) : null;
     }
     if (given.isArray() && result.isArray() && given.size() == result.size()) {
-      String inner = path + CanonicalJson.ELEMENT;
       for (int i = 0; i < given.size(); i++) {
-        if (compare(given.get(i), result.get(i), inner) != null) {
+        if (compare(given.get(i), result.get(i), path + CanonicalJson.ELEMENT) != null) {
           // The reader may have sorted the elements.
-          Difference loss =
-              Unmatched.find(
-                  elements(given),
-                  elements(result),
-                  (one, other) ->
-                      compare(
-                          (JsonNode) Objects.requireNonNull(one),
-                          (JsonNode) Objects.requireNonNull(other),
-                          inner));
-          return loss == null ? null : loss.within("[]");
+          return compareInAnyOrder(given, result, path);
         }
       }
       return null;
@@ -74,9 +60,43 @@ public final class Conversion {
     return isKept(given, result) ? null : Difference.of(given, result, ADVICE);
   }
 
-  private static List<JsonNode> elements(JsonNode array) {
+  /** Compares the values whose keys the reader spells in another way, such as "01" as "1". */
+  private @Nullable Difference compareOtherKeys(JsonNode given, JsonNode result, String path) {
+    List<JsonNode> gone = valuesOfOtherKeys(given, result);
+    List<JsonNode> added = valuesOfOtherKeys(result, given);
+    return gone.size() > added.size()
+        ? Difference.of("a map with " + given.size() + " keys", "one with " + result.size(), ADVICE)
+        : compareInAnyOrder(gone, added, path);
+  }
+
+  private static List<JsonNode> valuesOfOtherKeys(JsonNode map, JsonNode other) {
+    return map.properties().stream()
+        .filter(entry -> !other.has(entry.getKey()) && !entry.getValue().isNull())
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private @Nullable Difference compareInAnyOrder(
+      Iterable<JsonNode> given, Iterable<JsonNode> result, String path) {
+    Difference loss =
+        Unmatched.find(
+            elements(given),
+            elements(result),
+            (one, other) ->
+                compare(
+                    (JsonNode) Objects.requireNonNull(one),
+                    (JsonNode) Objects.requireNonNull(other),
+                    path + CanonicalJson.ELEMENT));
+    return loss == null ? null : loss.within("[]");
+  }
+
+  /** Gives all forms of a number the same hash code, so that its partner is found at once. */
+  private static List<JsonNode> elements(Iterable<JsonNode> nodes) {
     List<JsonNode> elements = new ArrayList<>();
-    array.forEach(elements::add);
+    for (JsonNode node : nodes) {
+      BigDecimal number = numberIn(node);
+      elements.add(number == null ? node : new DecimalNode(number));
+    }
     return elements;
   }
 

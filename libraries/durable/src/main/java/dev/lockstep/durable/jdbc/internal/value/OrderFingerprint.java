@@ -1,17 +1,17 @@
 package dev.lockstep.durable.jdbc.internal.value;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Detects a changed order in a library's own kind of collection, such as Guava's multimap. Only
  * another process can show that such an order is unstable. So the writer notes one hash of the
- * value's content and one of its order, and each reader compares them with its own.
+ * content of these collections and one of their order, and each reader compares them with its own.
  */
 public final class OrderFingerprint {
 
@@ -31,33 +31,48 @@ public final class OrderFingerprint {
 
   /** Adds a note to a text if the value that is read from it has one of those collections. */
   public String withNote(String text, List<Object> parts) {
-    boolean isNeeded = parts.stream().anyMatch(OrderFingerprint::isOwnKindOfCollection);
-    String hashes = isNeeded ? hashesOf(parts.getFirst()) : "";
+    String hashes = hashesOf(parts);
     return hashes.isEmpty() ? text : WhitespaceNotes.withPair(text, KEY, hashes);
   }
 
   /** Returns whether a value has the content that the note of its text shows, in another order. */
-  public boolean isReordered(String text, @Nullable Object value) {
+  public boolean isReordered(String text, List<Object> parts) {
     String noted = WhitespaceNotes.valueOf(text, KEY);
     if (noted == null) {
       return false;
     }
-    String hashes = hashesOf(value);
+    String hashes = hashesOf(parts);
     return !hashes.equals(noted) && hashes.startsWith(noted.substring(0, noted.indexOf(':') + 1));
   }
 
+  /** Returns whether a part is one of those collections, and its fields do not show its order. */
+  public static boolean hasHiddenOrder(Object part) {
+    return isOwnKindOfCollection(part) && ValueComparison.hasHiddenState(part);
+  }
+
   private static boolean isOwnKindOfCollection(Object part) {
-    return !(part instanceof List || part instanceof Set || part instanceof Map)
+    return !(part instanceof List
+            || part instanceof Set
+            || part instanceof Map
+            || part instanceof JsonNode)
         && !ValueFields.isJdkClass(part.getClass())
         && (part instanceof Iterable || ValueComparison.hasHiddenState(part));
   }
 
-  private String hashesOf(@Nullable Object value) {
+  private String hashesOf(List<Object> parts) {
+    List<Object> collections =
+        parts.stream().filter(OrderFingerprint::isOwnKindOfCollection).toList();
+    int content = 0;
+    int order = 0;
     try {
-      String text = sorting.writeValueAsString(value);
-      return CanonicalJson.withoutOrder(text).hashCode() + ":" + text.hashCode();
+      for (Object collection : collections) {
+        String text = sorting.writeValueAsString(collection);
+        content += CanonicalJson.withoutOrder(text).hashCode();
+        order += text.hashCode();
+      }
     } catch (IOException notStandardJson) {
       return "";
     }
+    return collections.isEmpty() ? "" : content + ":" + order;
   }
 }
