@@ -354,7 +354,7 @@ final class JavaModelTest {
             () -> QUEUE.prove().verdict(),
             () -> QUEUE.validate(Path.of("pom.xml")).verdict(),
             () -> QUEUE.record(log -> {}).verdict(),
-            () -> QUEUE.recording().toString(),
+            () -> assertThat(QUEUE.recording()).isNull(),
             () -> QUEUE.with("Max", 1).toString(),
             () -> QUEUE.driver(Ring::new).internal("Flush").walk().verdict());
 

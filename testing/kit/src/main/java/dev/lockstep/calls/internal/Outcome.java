@@ -32,7 +32,7 @@ public sealed interface Outcome extends Serializable {
 
   /** Returns whether this outcome of the code is the spec's, or a subclass of its exception. */
   default boolean fits(Outcome specified) {
-    return this instanceof Threw seen && specified instanceof Threw expected
+    return (this instanceof Threw seen && specified instanceof Threw expected)
         ? seen.classes().contains(expected.type())
         : equals(specified);
   }
