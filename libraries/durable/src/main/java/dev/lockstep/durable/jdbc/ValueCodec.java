@@ -217,8 +217,7 @@ final class ValueCodec {
     }
 
     private @Nullable Difference asOwnClass(Object value) {
-      Class<?> type =
-          value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+      Class<?> type = RecordedSubtypes.classOf(value);
       Collection<?> contents = ValueFields.contents(value);
       if (value instanceof Map<?, ?> map) {
         // The pairs of a key's class must not be taken for those of a value.

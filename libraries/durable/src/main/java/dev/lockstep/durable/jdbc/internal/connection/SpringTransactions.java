@@ -11,7 +11,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,9 +101,13 @@ public final class SpringTransactions {
 
   /** Returns the data source behind a {@code TransactionAwareDataSourceProxy}, or the argument. */
   static DataSource withoutProxy(DataSource database) {
-    return isInstance(database, "TransactionAwareDataSourceProxy")
+    return isProxy(database)
         ? withoutProxy((DataSource) get(database, "getTargetDataSource"))
         : database;
+  }
+
+  private static boolean isProxy(Object source) {
+    return isInstance(source, "TransactionAwareDataSourceProxy");
   }
 
   /** Returns the data source behind all of Spring's proxies and adapters. */
@@ -380,17 +384,12 @@ public final class SpringTransactions {
   }
 
   private Map<?, ?> resources() {
-    Map<?, ?> bound = (Map<?, ?>) get(manager, "getResourceMap");
-    Map<?, ?> distinct = new IdentityHashMap<>(bound);
+    Map<?, ?> bound = new HashMap<>((Map<?, ?>) get(manager, "getResourceMap"));
     // SQL through a TransactionAwareDataSourceProxy binds its target's connection a second time.
-    distinct
+    bound
         .keySet()
-        .removeIf(
-            key ->
-                key instanceof DataSource source
-                    && isInstance(source, "TransactionAwareDataSourceProxy")
-                    && bound.containsKey(withoutProxy(source)));
-    return distinct;
+        .removeIf(key -> isProxy(key) && bound.containsKey(withoutProxy((DataSource) key)));
+    return bound;
   }
 
   private Class<?> load(String name) throws ClassNotFoundException {

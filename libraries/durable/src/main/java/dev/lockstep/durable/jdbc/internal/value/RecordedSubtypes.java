@@ -57,7 +57,8 @@ public final class RecordedSubtypes {
         .toList();
   }
 
-  private static Class<?> classOf(Object part) {
+  /** Returns the class of a value, which for a constant with a body is its enum. */
+  public static Class<?> classOf(Object part) {
     return part instanceof Enum<?> constant ? constant.getDeclaringClass() : part.getClass();
   }
 
@@ -101,8 +102,6 @@ public final class RecordedSubtypes {
   }
 
   private static String nameOf(Object part) {
-    return part instanceof Enum<?> constant
-        ? constant.getDeclaringClass().getName() + "." + constant.name()
-        : part.getClass().getName();
+    return classOf(part).getName() + (part instanceof Enum<?> e ? "." + e.name() : "");
   }
 }
