@@ -152,12 +152,16 @@ final class JavaModelTest {
 
   @Test
   void a_method_that_only_throws_causes_a_warning() {
-    Result result = walk(Design.like(ArrayDeque::new, "pop"), () -> new LinkedList<>());
+    Result result =
+        walk(
+            Design.like(ArrayDeque::new, "push", "size", "remove(Object)", "addAll")
+                .withArguments("addAll", Arrays.asList((Object) null)),
+            () -> new LinkedList<>());
 
     assertThat(result.warnings())
         .singleElement()
         .asString()
-        .contains("pop() never returned, but threw NoSuchElementException");
+        .contains("addAll(Collection) never returned, but threw NullPointerException");
   }
 
   @Test
@@ -165,6 +169,21 @@ final class JavaModelTest {
     Result result = walk(Design.like(ArrayDeque::new, "push", "clear"), () -> new LinkedList<>());
 
     assertThat(result.reasonCode()).contains("nothing-observed");
+  }
+
+  static class Constant {
+    int size() {
+      return 0;
+    }
+  }
+
+  @Test
+  void calls_that_change_nothing_do_not_hold_unless_the_model_has_no_state() {
+    Result reads = walk(Design.like(ArrayDeque::new, "size", "pop"), () -> new LinkedList<>());
+
+    assertThat(reads.reasonCode()).contains("nothing-observed");
+    assertThat(reads.toString()).contains("only these methods are called: size(), pop()");
+    walk(Design.like(Constant::new, "size"), () -> new LinkedList<>()).assertHolds();
   }
 
   static class Slot {
@@ -269,9 +288,16 @@ final class JavaModelTest {
   }
 
   static class Chosen {
+    private final List<Integer> items = new ArrayList<>();
+
+    @Action
+    void add(int item) {
+      items.add(item);
+    }
+
     @Action("remove(Object)")
     boolean delete(Integer item) {
-      return false;
+      return items.remove(item);
     }
 
     void helper() {}

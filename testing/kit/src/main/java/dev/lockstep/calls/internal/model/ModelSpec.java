@@ -61,6 +61,12 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
 
   private final Supplier<?> factory;
   private final String name;
+
+  /**
+   * Whether the user has written a model without fields, whose calls are meant to change nothing.
+   */
+  private final boolean isPure;
+
   private final ModelCalls calls;
   private final List<ActionCall> allCalls;
   private final MethodCaller caller;
@@ -103,6 +109,8 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
       restart();
       Class<?> type = instances.getFirst().getClass();
       this.name = JavaModel.nameOf(type);
+      this.isPure =
+          type != driver && StateFingerprints.fieldsOf(type).filter(List::isEmpty).isPresent();
       this.calls =
           new ModelCalls(
               model, new MethodPairs(driver, type, annotations).select(model.methods()), seed);
@@ -306,18 +314,38 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
     return calls.operation(call).declared().onlyIfAllowed();
   }
 
-  /** Returns a warning for each method that has been called, but has never returned. */
+  /** Returns warnings about methods that have never returned, or that cannot show anything. */
   @Override
   public List<Diagnostic> warnings() {
-    return operations().stream()
-        .map(Operation::signature)
-        .filter(method -> failed.containsKey(method) && !returned.contains(method))
-        .map(
-            method ->
-                ResultCode.UNTAKEN_ACTION.with(
-                    "the model's %s never returned, but %s; check its arguments"
-                        .formatted(method, failed.get(method))))
-        .toList();
+    List<String> methods = operations().stream().map(Operation::signature).toList();
+    List<Diagnostic> warnings = new ArrayList<>();
+    for (String method : methods) {
+      if (failed.containsKey(method) && !returned.contains(method)) {
+        warnings.add(
+            ResultCode.UNTAKEN_ACTION.with(
+                "the model's %s never returned, but %s; check its arguments"
+                    .formatted(method, failed.get(method))));
+      }
+    }
+    if (allCalls.stream().noneMatch(this::isUseful)) {
+      warnings.add(
+          ResultCode.NOTHING_OBSERVED.with(
+              "no call changes the model %s and returns; only these methods are called: %s"
+                  .formatted(name, String.join(", ", methods))));
+    }
+    return warnings;
+  }
+
+  /**
+   * Returns whether a first call gets the model anywhere. One without a result may be meant to show
+   * only that the code neither throws nor blocks.
+   */
+  private boolean isUseful(ActionCall call) {
+    return steps(start, call).stream()
+        .anyMatch(
+            step ->
+                step.outcome() instanceof Outcome.Returned
+                    && (step.target() != start || isPure || step.outcome().equals(Outcome.DONE)));
   }
 
   @Override

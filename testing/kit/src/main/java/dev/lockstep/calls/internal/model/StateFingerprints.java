@@ -187,7 +187,7 @@ final class StateFingerprints {
   }
 
   /** Returns the instance fields of a class, if all of them can be read. */
-  private static Optional<List<Field>> fieldsOf(Class<?> type) {
+  static Optional<List<Field>> fieldsOf(Class<?> type) {
     List<Field> all = new ArrayList<>();
     for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
       for (Field field : owner.getDeclaredFields()) {
