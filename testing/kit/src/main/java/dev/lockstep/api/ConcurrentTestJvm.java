@@ -34,8 +34,15 @@ final class ConcurrentTestJvm implements Race.Jvm, AutoCloseable {
   /** JUnit's caches keep each copy of a class that they have seen, so a JVM is replaced in time. */
   private static final int MAX_COPIES = 200;
 
-  /** Most tests end before the optimising compiler would have paid off. */
-  private static final List<String> QUICK_COMPILER = List.of("-XX:TieredStopAtLevel=1");
+  /**
+   * Most tests end before the optimising compiler, or a copy of each hot method handle, would have
+   * paid off. The verifier would check each copy of a class again, and load many unused ones.
+   */
+  private static final List<String> QUICK_START =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-Djava.lang.invoke.MethodHandle.CUSTOMIZE_THRESHOLD=-1",
+          "-XX:-BytecodeVerificationRemote");
 
   private final Class<?> anchor;
   private final boolean runsJUnit;
@@ -69,7 +76,7 @@ final class ConcurrentTestJvm implements Race.Jvm, AutoCloseable {
   void startEarly() {
     starting =
         CompletableFuture.supplyAsync(
-            () -> start(QUICK_COMPILER), task -> Thread.ofPlatform().daemon().start(task));
+            () -> start(QUICK_START), task -> Thread.ofPlatform().daemon().start(task));
   }
 
   /** Takes over a JVM that has started early. If that has failed, the next start reports why. */
@@ -97,7 +104,7 @@ final class ConcurrentTestJvm implements Race.Jvm, AutoCloseable {
     if (jvm == null || !jvm.isAlive() || (isFresh && ++copies > MAX_COPIES)) {
       stop();
       copies = 0;
-      jvm = start(QUICK_COMPILER);
+      jvm = start(QUICK_START);
     }
     empty(temporary.toFile());
     return jvm.runAll(task, input, schedules);

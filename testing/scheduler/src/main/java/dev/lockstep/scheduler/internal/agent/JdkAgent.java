@@ -107,8 +107,6 @@ public final class JdkAgent implements ClassFileTransformer {
         Set.of(),
         Map.of());
     Class.forName(JdkAccess.class.getName());
-    // Its initialiser creates a pool, which would take a serial number of the first run.
-    Class.forName("java.lang.VirtualThread");
     Class.forName(Bytecode.HOOKS.replace('/', '.'));
     // This loads the rewriter's own classes, which it cannot do while the JVM is calling it.
     JdkRewriter.rewrite(classFile(Thread.class), new HashSet<>());
@@ -119,6 +117,10 @@ public final class JdkAgent implements ClassFileTransformer {
       jvm.redefineModule(Object.class.getModule(), boot, Map.of(), opened, Set.of(), Map.of());
       network.rewrite(classFile(InetAddress.class));
     }
+    // Rewriting a class while it is loaded costs less than replacing it afterwards.
+    jvm.addTransformer(this, true);
+    // Its initialiser creates a pool, which would take a serial number of the first run.
+    Class.forName("java.lang.VirtualThread");
     List<String> missing = new ArrayList<>();
     for (String line : JdkRewriter.REQUIRED) {
       List<String> words = Bytecode.words(line);
@@ -128,7 +130,6 @@ public final class JdkAgent implements ClassFileTransformer {
       Class.forName(words.getFirst().replace('/', '.'), false, null);
       words.stream().skip(1).forEach(hook -> missing.add(words.getFirst() + " " + hook));
     }
-    jvm.addTransformer(this, true);
     // The JVM does not show the transformer those classes that the transformer itself loads.
     List<Class<?>> loaded = new ArrayList<>();
     do {

@@ -2,6 +2,7 @@ package dev.lockstep.scheduler.internal.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lockstep.scheduler.internal.jdk.FieldReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -58,11 +59,21 @@ public final class JdkState {
   private final List<Saved> saved = new ArrayList<>();
   private final OutputStream printed;
 
-  private record Saved(Field field, @Nullable Object value, @Nullable Object contents) {}
+  /** The standard output, whose large buffers the runs share until one of them closes it. */
+  private PrintStream output;
+
+  private record Saved(Field field, FieldReader reader, @Nullable Object value, @Nullable Object contents) {
+    /** Returns whether the field needs a write, which takes far longer than this test. */
+    @SuppressWarnings("ReferenceEquality") // The program's equals must not run.
+    boolean mayHaveChanged() {
+      return field.getType().isPrimitive() || reader.reference(field.getDeclaringClass()) != value;
+    }
+  }
 
   /** Saves the state. Each run has no standard input, and prints to the given stream. */
   public JdkState(OutputStream printed) {
     this.printed = printed;
+    output = new PrintStream(printed, true, UTF_8);
     resetStreams();
     for (String name : CLASSES) {
       try {
@@ -90,7 +101,7 @@ public final class JdkState {
           && (isRegistry || !Modifier.isFinal(field.getModifiers()))) {
         field.setAccessible(true);
         Object value = field.get(null);
-        saved.add(new Saved(field, value, isRegistry ? copy(value) : null));
+        saved.add(new Saved(field, new FieldReader(field), value, isRegistry ? copy(value) : null));
       }
     }
   }
@@ -110,7 +121,7 @@ public final class JdkState {
     resetStreams();
     try {
       for (Saved state : saved) {
-        if (!Modifier.isFinal(state.field().getModifiers())) {
+        if (state.mayHaveChanged() && !Modifier.isFinal(state.field().getModifiers())) {
           state.field().set(null, state.value());
         }
         if (state.contents() instanceof Map<?, ?> contents
@@ -142,7 +153,11 @@ public final class JdkState {
   }
 
   private void resetStreams() {
-    var output = new PrintStream(printed, true, UTF_8);
+    // Flushing a closed stream is an error.
+    output.flush();
+    if (output.checkError()) {
+      output = new PrintStream(printed, true, UTF_8);
+    }
     System.setOut(output);
     System.setErr(output);
     System.setIn(InputStream.nullInputStream());

@@ -612,10 +612,17 @@ public final class Exploration {
                 hasTimeLeft()
                     && failsAlike(failed, runOne(trial.withDelay(delay).withSwitches(fewer))));
     RunOptions shrunk = options.withDelay(delay).withSwitches(switches);
-    RunResult result = runOne(shrunk);
-    return failsAlike(failed, result)
-        ? violated(shrunk, result, swappedSteps(trial.withDelay(delay), result, maxRuns))
-        : violated(options, failed, swappedSteps(trial, failed, maxRuns));
+    RunResult shared = runOne(trial.withDelay(delay).withSwitches(switches).withTrace(true));
+    if (!failsAlike(failed, shared)) {
+      return violated(options, failed, swappedSteps(trial, failed, maxRuns));
+    }
+    // Loading the classes again takes longer than all else, so the shared ones are used up first.
+    BitSet swapped = swappedSteps(trial.withDelay(delay), shared, maxRuns);
+    RunResult fresh = isSameRun(failed, shared) && !options.staleReads() ? shared : runOne(shrunk);
+    if (!failsAlike(failed, fresh)) {
+      return violated(options, failed, new BitSet());
+    }
+    return violated(shrunk, fresh, shared.firstDifference(fresh).isEmpty() ? swapped : new BitSet());
   }
 
   /** Returns two steps whose swap makes a failure go away, or none. */

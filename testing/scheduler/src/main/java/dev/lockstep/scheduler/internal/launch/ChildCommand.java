@@ -40,8 +40,8 @@ import org.objectweb.asm.tree.ClassNode;
 
 /** Builds the command line of the child JVM, and the files that it names. */
 final class ChildCommand {
-  private static final Pattern OWN_CLASS =
-      Pattern.compile("dev/lockstep/scheduler/internal/\\w+/[\\w$]+");
+  private static final String OWN_PACKAGE = "dev/lockstep/scheduler/internal/";
+  private static final Pattern OWN_CLASS = Pattern.compile(OWN_PACKAGE + "\\w+/[\\w$]+");
   private static final Pattern INHERITED_OPTION =
       Pattern.compile(
           "--enable-preview|--sun-misc-unsafe.*|--add-modules=(java|jdk)\\..*|--(add-opens|add-exports|enable-native-access)=.*ALL-UNNAMED|-Xmx.*|-XX:TieredStopAtLevel=.*|-D(user\\.|file\\.encoding|java\\.io\\.tmpdir|java\\.library\\.path).*");
@@ -165,8 +165,10 @@ final class ChildCommand {
           byte[] bytes = Objects.requireNonNull(in, entry).readAllBytes();
           jar.putNextEntry(new JarEntry(entry));
           jar.write(bytes);
-          for (Matcher name = OWN_CLASS.matcher(new String(bytes, ISO_8859_1)); name.find(); ) {
-            if (!names.contains(name.group())) {
+          String text = new String(bytes, ISO_8859_1);
+          Matcher name = OWN_CLASS.matcher(text);
+          for (int at = 0; (at = text.indexOf(OWN_PACKAGE, at + 1)) > 0; ) {
+            if (name.region(at, text.length()).lookingAt() && !names.contains(name.group())) {
               names.add(name.group());
             }
           }

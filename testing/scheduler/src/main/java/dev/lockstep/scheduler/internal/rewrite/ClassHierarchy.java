@@ -3,9 +3,12 @@ package dev.lockstep.scheduler.internal.rewrite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
@@ -24,10 +27,10 @@ final class ClassHierarchy {
       Pattern.compile("([^L]|L(javax?|jdk|com/sun|org/w3c|org/xml)/[^;]*;)*+");
 
   private final Map<String, ClassNode> classes = new HashMap<>();
-  private final ClassLoader loader;
+  private final Function<String, @Nullable URL> files;
 
-  ClassHierarchy(ClassLoader loader) {
-    this.loader = loader;
+  ClassHierarchy(Function<String, @Nullable URL> files) {
+    this.files = files;
   }
 
   /**
@@ -93,7 +96,8 @@ final class ClassHierarchy {
 
   private ClassNode read(String name) {
     var type = new ClassNode();
-    try (InputStream in = loader.getResourceAsStream(name + ".class")) {
+    URL file = files.apply(name + ".class");
+    try (InputStream in = file == null ? null : file.openStream()) {
       if (in != null) {
         new ClassReader(in).accept(type, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
       }

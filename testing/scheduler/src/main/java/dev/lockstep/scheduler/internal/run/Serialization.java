@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Copies values between a JVM and the child that it has started, and between class loaders. */
 public final class Serialization {
@@ -20,8 +21,42 @@ public final class Serialization {
 
   private Serialization() {}
 
+  // The scheduler's JVM only interprets synchronised methods, so these two streams have none.
+
+  @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+  private static final class Sink extends ByteArrayOutputStream {
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+      if (count + length > buf.length) {
+        buf = Arrays.copyOf(buf, Math.max(count + length, 2 * count));
+      }
+      System.arraycopy(bytes, offset, buf, count, length);
+      count += length;
+    }
+  }
+
+  @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+  private static final class Source extends ByteArrayInputStream {
+    Source(byte[] bytes) {
+      super(bytes);
+    }
+
+    @Override
+    public int read() {
+      return pos < count ? buf[pos++] & 0xff : -1;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) {
+      int copied = Math.min(length, count - pos);
+      System.arraycopy(buf, pos, bytes, offset, copied);
+      pos += copied;
+      return copied == 0 && length > 0 ? -1 : copied;
+    }
+  }
+
   public static byte[] write(Serializable value) {
-    var bytes = new ByteArrayOutputStream();
+    var bytes = new Sink();
     try (var out = new ObjectOutputStream(bytes)) {
       out.writeObject(value);
     } catch (IOException e) {
@@ -32,7 +67,7 @@ public final class Serialization {
 
   public static Serializable read(byte[] bytes, ClassLoader loader) {
     try (var in =
-        new ObjectInputStream(new ByteArrayInputStream(bytes)) {
+        new ObjectInputStream(new Source(bytes)) {
           @Override
           protected Class<?> resolveClass(ObjectStreamClass type)
               throws IOException, ClassNotFoundException {

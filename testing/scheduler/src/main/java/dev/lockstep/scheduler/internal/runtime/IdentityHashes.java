@@ -18,6 +18,11 @@ final class IdentityHashes {
   /** Counts the objects that real threads have hashed. A race only repeats a hash code. */
   private static long realObjects;
 
+  // A cache of the keys of classes, by the hash codes of their names. Real threads do not use it.
+  private static final int CACHED_KEYS = 256;
+  private static final String[] NAMES = new String[CACHED_KEYS];
+  private static final int[] KEYS = new int[CACHED_KEYS];
+
   /** The enclosing scope of an initialiser's scope, and null for the scope of a thread's steps. */
   final @Nullable IdentityHashes outer;
 
@@ -28,8 +33,6 @@ final class IdentityHashes {
 
   private int size;
   private int draws;
-  private @Nullable Class<?> lastType;
-  private int lastKey;
 
   IdentityHashes() {
     outer = null;
@@ -54,7 +57,7 @@ final class IdentityHashes {
     } else if (JvmFlags.SIMULATES_HOSTS && object instanceof StaticState.Owner) {
       store(object, 0);
     } else if (caller != null) {
-      store(object, caller.hashes.next(caller, caller.hashes.key(object.getClass())));
+      store(object, caller.hashes.next(caller, key(object.getClass())));
     } else if (JvmFlags.SIMULATES_HOSTS) {
       // The JVM's constant would make the tables of real threads slow.
       store(object, realObjects++);
@@ -89,18 +92,19 @@ final class IdentityHashes {
   }
 
   /** Hashes a class's name without the parts that differ each time that a class is generated. */
-  @SuppressWarnings("ReferenceEquality") // Mockito rewrites Object.equals, which then hashes.
-  private int key(Class<?> type) {
-    if (type == lastType) {
-      return lastKey;
-    }
+  @SuppressWarnings("ReferenceEquality") // A class returns the same string each time.
+  private static int key(Class<?> type) {
     String name = type.getName();
+    int slot = name.hashCode() & (CACHED_KEYS - 1);
+    if (name == NAMES[slot]) {
+      return KEYS[slot];
+    }
     int key = 0;
     for (int i = 0; i < name.length() && name.charAt(i) != '$' && name.charAt(i) != '/'; i++) {
       key = name.charAt(i) <= '9' ? key : 31 * key + name.charAt(i);
     }
-    lastType = type;
-    lastKey = key;
+    NAMES[slot] = name;
+    KEYS[slot] = key;
     return key;
   }
 }

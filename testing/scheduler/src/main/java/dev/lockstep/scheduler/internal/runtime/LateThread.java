@@ -17,6 +17,9 @@ final class LateThread {
    */
   private static final long MAX_NANOS = 6_000_000;
 
+  /** A shorter lateness is that of any preemption, and would only distract from the steps. */
+  private static final long MIN_REPORTED_NANOS = 50_000;
+
   private static final int MAX_YIELDS = 1_000;
 
   private final Scheduler scheduler;
@@ -103,10 +106,10 @@ final class LateThread {
     }
   }
 
-  /** Tells the run how late the thread is by now, if time has passed. */
+  /** Tells the run how late the thread is by now, if that may matter. */
   void describe() {
     long nanos = scheduler.clock.nowNanos() - sinceNanos;
-    if (scheduler.run.options.traced() && late != null && late.site != null && nanos >= 1_000) {
+    if (scheduler.run.options.traced() && late != null && late.site != null && nanos >= MIN_REPORTED_NANOS) {
       scheduler.run.lateness =
           String.format(
               Locale.ROOT,

@@ -120,13 +120,16 @@ final class Races {
   private void fail(UnsafeCall first, UnsafeCall second) {
     var race = new Race(first.location, made(first), made(second));
     Object changed = ObjectKind.of(first.receiver).isView ? first.location.object : first.receiver;
+    Class<?> base = ObjectKind.baseInJdk(changed.getClass());
     end(
         race,
         (first.disturbs(second) && second.disturbs(first)
                 ? "Two threads change the same "
                 : "One thread changes and another reads the same ")
             + typeName(changed)
-            + " at once, but it is not thread-safe."
+            + " at once, but "
+            + (base == changed.getClass() ? "it" : "its superclass " + TraceRecorder.typeName(base))
+            + " is not thread-safe."
             + accesses(race));
   }
 
