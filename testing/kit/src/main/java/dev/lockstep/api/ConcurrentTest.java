@@ -37,8 +37,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>A test with Spring's extension runs without extensions, and so has to create its own objects.
  *
- * <p>The schedules are a sample, and all are sequentially consistent. A missing {@code volatile}
- * therefore shows only as a {@linkplain #failOnDataRace data race}.
+ * <p>The schedules are a sample. If all hold, those with a {@linkplain #failOnDataRace data race}
+ * run once more, and a read that races may then see an older value, as the memory model allows.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -70,9 +70,9 @@ public @interface ConcurrentTest {
   long maxStallMillis() default 0;
 
   /**
-   * Whether a data race on a plain field fails the test. Otherwise it is a warning, because some
-   * such races are benign. The system property {@code lockstep.scheduler.failOnDataRace} turns this
-   * on for all tests.
+   * Whether a data race on a plain field fails the test. Otherwise it is a warning, unless a stale
+   * read makes the test fail or hang, because some such races are benign. The system property
+   * {@code lockstep.scheduler.failOnDataRace} turns this on for all tests.
    */
   boolean failOnDataRace() default false;
 

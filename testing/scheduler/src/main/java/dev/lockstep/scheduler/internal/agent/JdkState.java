@@ -62,7 +62,8 @@ public final class JdkState {
   /** The standard output, whose large buffers the runs share until one of them closes it. */
   private PrintStream output;
 
-  private record Saved(Field field, FieldReader reader, @Nullable Object value, @Nullable Object contents) {
+  private record Saved(
+      Field field, FieldReader reader, @Nullable Object value, @Nullable Object contents) {
     /** Returns whether the field needs a write, which takes far longer than this test. */
     @SuppressWarnings("ReferenceEquality") // The program's equals must not run.
     boolean mayHaveChanged() {

@@ -622,7 +622,8 @@ public final class Exploration {
     if (!failsAlike(failed, fresh)) {
       return violated(options, failed, new BitSet());
     }
-    return violated(shrunk, fresh, shared.firstDifference(fresh).isEmpty() ? swapped : new BitSet());
+    return violated(
+        shrunk, fresh, shared.firstDifference(fresh).isEmpty() ? swapped : new BitSet());
   }
 
   /** Returns two steps whose swap makes a failure go away, or none. */

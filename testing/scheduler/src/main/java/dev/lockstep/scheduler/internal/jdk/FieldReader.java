@@ -40,7 +40,10 @@ public final class FieldReader {
    * a static field is its class.
    */
   public FieldReader(Field field) {
-    offset = Modifier.isStatic(field.getModifiers()) ? STATIC_OFFSETS.staticFieldOffset(field) : OFFSETS.objectFieldOffset(field);
+    offset =
+        Modifier.isStatic(field.getModifiers())
+            ? STATIC_OFFSETS.staticFieldOffset(field)
+            : OFFSETS.objectFieldOffset(field);
     isLong = field.getType() == long.class;
   }
 

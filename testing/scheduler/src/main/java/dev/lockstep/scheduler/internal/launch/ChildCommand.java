@@ -35,6 +35,7 @@ import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
@@ -161,7 +162,7 @@ final class ChildCommand {
       jar.setLevel(Deflater.NO_COMPRESSION);
       for (int i = 0; i < names.size(); i++) {
         String entry = names.get(i) + ".class";
-        try (InputStream in = ChildCommand.class.getResourceAsStream("/" + entry)) {
+        try (InputStream in = open(entry)) {
           byte[] bytes = Objects.requireNonNull(in, entry).readAllBytes();
           jar.putNextEntry(new JarEntry(entry));
           jar.write(bytes);
@@ -175,6 +176,12 @@ final class ChildCommand {
         }
       }
     }
+  }
+
+  /** Asks the module first, because a class loader would search all of the JDK for each file. */
+  private static @Nullable InputStream open(String entry) throws IOException {
+    InputStream in = ChildCommand.class.getModule().getResourceAsStream(entry);
+    return in != null ? in : ChildCommand.class.getResourceAsStream("/" + entry);
   }
 
   private static void writeAgentJar(Path file) throws IOException {

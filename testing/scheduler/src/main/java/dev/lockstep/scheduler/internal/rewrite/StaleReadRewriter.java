@@ -34,6 +34,7 @@ final class StaleReadRewriter {
               + "\\.(?!get)\\w+\\(([ZCBSIJFD]|Ljava/lang/String;)*\\)"
               + "|java/lang/Thread\\.(sleep|yield|onSpinWait|currentThread)\\("
               + "|java/lang/(System\\.(nanoTime|currentTimeMillis)|Object\\.<init>)\\("
+              + "|java/time/Duration\\.of\\w+\\(J\\)"
               + "|java/util/(Objects\\.requireNonNull|concurrent/TimeUnit\\.sleep)\\(");
 
   /**

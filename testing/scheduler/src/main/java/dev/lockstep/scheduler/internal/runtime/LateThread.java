@@ -109,7 +109,10 @@ final class LateThread {
   /** Tells the run how late the thread is by now, if that may matter. */
   void describe() {
     long nanos = scheduler.clock.nowNanos() - sinceNanos;
-    if (scheduler.run.options.traced() && late != null && late.site != null && nanos >= MIN_REPORTED_NANOS) {
+    if (scheduler.run.options.traced()
+        && late != null
+        && late.site != null
+        && nanos >= MIN_REPORTED_NANOS) {
       scheduler.run.lateness =
           String.format(
               Locale.ROOT,
