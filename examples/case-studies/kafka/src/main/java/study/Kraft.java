@@ -21,6 +21,8 @@ public final class Kraft {
         .timeout(Duration.ofSeconds(10))
         .faultTime(Duration.ofSeconds(10))
         .requireRecovery(Duration.ofSeconds(30))
+        // Kafka 4.1.0 leaves a NullPointerException of appendBatch in a future that nobody reads.
+        .strict("unread-exception", "unknown-outcome")
         .without(arguments)
         .runAndExit();
   }
