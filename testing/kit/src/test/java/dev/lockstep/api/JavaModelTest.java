@@ -297,7 +297,7 @@ final class JavaModelTest {
 
     @Action("remove(Object)")
     boolean delete(Integer item) {
-      return items.remove(item);
+      return items.remove(/* element */ item);
     }
 
     void helper() {}
