@@ -60,8 +60,7 @@ class StaleReadsTest {
     "staticStopFlagInPool, keeps reading a stale value",
     "doubleCheckedLocking, (stale)",
     "storeBuffering, (stale)",
-    "elements, reads element 0 of long[]#1: 0 (stale)",
-    "hashThatIsReadTwice, reads hash of Programs#1: 0 (stale)"
+    "elements, reads element 0 of long[]#1: 0 (stale)"
   })
   void a_program_that_needs_sequential_consistency_is_violated(String method, String text) {
     assertThat(explore(method, 1, 100).text())
@@ -70,9 +69,10 @@ class StaleReadsTest {
         .hasSizeLessThan(8_000);
   }
 
-  @Test
-  void a_benign_race_holds_with_the_warning() {
-    assertThat(explore("cachedHash", 1, 20).text())
+  @ParameterizedTest
+  @ValueSource(strings = {"cachedHash", "hashThatIsReadTwice"})
+  void a_benign_race_holds_with_the_warning(String method) {
+    assertThat(explore(method, 1, 20).text())
         .startsWith(
             "holds in 20 schedules, and in 20 of them with stale reads\nwarning: data race");
   }
@@ -87,6 +87,7 @@ class StaleReadsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "hashThatIsReadTwice",
         "volatileFlag",
         "monitor",
         "finalField",
@@ -102,7 +103,7 @@ class StaleReadsTest {
         "interrupt",
         "initializer"
       })
-  void no_read_sees_a_value_that_the_memory_model_forbids(String method) {
+  void no_read_misses_a_write_that_is_ordered_before_it_or_that_its_thread_has_seen(String method) {
     List<RunOptions> schedules =
         LongStream.rangeClosed(1, 300)
             .mapToObj(RunOptions::forClass)

@@ -6,6 +6,7 @@ import dev.lockstep.scheduler.internal.runtime.ObjectTable.Location;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * after the write. A read may therefore miss the writes since its thread last did anything that
  * might acquire, whatever the object was. This rule needs no knowledge of the code without
  * scheduling points, of its fences or of its writes, so it does not use {@link HappensBefore}.
+ *
+ * <p>A thread never goes back to an older value of one location, although the specification allows
+ * that too. No processor does so, and many libraries read a lazily cached field twice.
  *
  * <p>The schedule chooses pairs of a thread and a site, whose reads see the oldest value that they
  * may. That value is in the field for the duration of one instruction, because the rewritten code
@@ -62,7 +66,12 @@ public final class StaleReads {
   private @Nullable Object trueValue;
 
   private record Write(
-      SimulatedThread thread, long number, Site site, int step, @Nullable Object replaced) {}
+      SimulatedThread thread,
+      long number,
+      Site site,
+      int step,
+      @Nullable Object replaced,
+      BitSet readers) {}
 
   /** The latest writes of a field or of an element, which has no {@code field}. */
   record History(Location location, @Nullable Field field, List<Write> latest) {
@@ -214,7 +223,8 @@ public final class StaleReads {
         if (history.latest.size() == MAX_WRITES) {
           history.latest.removeFirst();
         }
-        history.latest.add(new Write(self, ++state.writes, site, self.step, history.get()));
+        history.latest.add(
+            new Write(self, ++state.writes, site, self.step, history.get(), new BitSet()));
       }
     } finally {
       self.realSections--;
@@ -255,6 +265,7 @@ public final class StaleReads {
     // The negative numbers keep these choices apart from the switches between threads.
     long choice = ~Trace.id(Integer.toUnsignedLong(site.hash()), self.index);
     if (history.isSame(trueValue, missed.replaced) || !isChosen(self, choice)) {
+      history.latest.getLast().readers.set(self.index);
       return;
     }
     history.set(missed.replaced);
@@ -289,6 +300,7 @@ public final class StaleReads {
 
   private boolean sees(SimulatedThread self, Write write) {
     return write.thread == self
+        || write.readers.get(self.index)
         || write.number <= Math.max(published, self.seenWrites)
         || write.number <= write.thread.publishedWrites;
   }
