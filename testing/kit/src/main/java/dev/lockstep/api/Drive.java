@@ -479,14 +479,23 @@ public final class Drive {
             + " serialisable local variables");
   }
 
-  /** Creates and closes one driver, because only an instance shows which class the factory uses. */
+  /** Creates and closes drivers, because only an instance shows which class the factory uses. */
+  @SuppressWarnings("ReferenceEquality") // Two equal drivers are right.
   private Class<?> driverClass(Setup setup) {
+    Object driver = closedDriver(setup);
+    if (driver == closedDriver(setup)) {
+      throw new AdapterException("the factory of the driver must return a new object each time");
+    }
+    return driver.getClass();
+  }
+
+  private Object closedDriver(Setup setup) {
     try {
       Object driver = Objects.requireNonNull(factory.apply(setup), "the driver is null");
       if (driver instanceof AutoCloseable resource) {
         resource.close();
       }
-      return driver.getClass();
+      return driver;
     } catch (Exception | AssertionError e) {
       throw new AdapterException("a driver could not be created and closed: " + e, e);
     }

@@ -3,6 +3,8 @@ package dev.lockstep.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import dev.lockstep.tlc.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,6 +204,20 @@ class RaceTest {
     }
   }
 
+  static final class CachedSquares {
+    private final Map<Integer, Integer> known = new ConcurrentHashMap<>();
+
+    int square(int number) {
+      return known.computeIfAbsent(number, same -> same * same);
+    }
+  }
+
+  static final class ForgetfulSquares {
+    int square(int number) {
+      return new CachedSquares().square(number);
+    }
+  }
+
   @Test
   void a_correct_buffer_holds_with_its_blocking_calls() {
     Result result = BUFFER.strict().driver(Buffer::new).schedules(500).race();
@@ -323,6 +339,27 @@ class RaceTest {
     assertThat(silent.toString()).contains("nothing was compared");
     assertThat(serial.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(serial.toString()).contains("no two calls have overlapped");
+  }
+
+  @Test
+  @Tag("ci")
+  void threads_that_share_nothing_do_not_hold_but_a_cache_does() {
+    Result unshared = Design.likeItself().driver(ForgetfulSquares::new).schedules(200).race();
+
+    assertThat(unshared.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(unshared.toString()).contains("always had the same outcome");
+    Design.likeItself().driver(CachedSquares::new).schedules(200).race().assertHolds();
+  }
+
+  @Test
+  @Tag("ci")
+  void a_factory_must_create_new_drivers() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> BUFFER.race(() -> "the same object"))
+        .withMessageContaining("must return a new object");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Design.likeItself().race(() -> List.of().getFirst()))
+        .withMessageContaining("could not be created");
   }
 
   @Test

@@ -203,6 +203,8 @@ public final class Race<S> {
     return new Report(
         assessment,
         heading(assessment)
+            + "\ncalled in threads: "
+            + String.join(", ", coverage.raced())
             + "\nnot preempted: "
             + String.join(", ", libraries)
             + warnings.stream()

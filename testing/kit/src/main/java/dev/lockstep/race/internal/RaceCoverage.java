@@ -7,7 +7,7 @@ import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.scheduler.internal.run.RunResult;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +19,18 @@ final class RaceCoverage {
   /** The warnings of the runs, by their first lines. */
   private final Map<String, Diagnostic> ofRuns = new LinkedHashMap<>();
 
-  private final Set<String> raced = new HashSet<>();
+  private final Set<String> raced = new TreeSet<>();
   private boolean hasOverlap;
   private boolean hasComparison;
+  private boolean hasConflict;
+
+  /** The first outcome of each call, until some call or the variables have differed. */
+  private final Map<Object, Object> firstSeen = new HashMap<>();
+
+  private boolean hasVariation;
 
   void add(RunResult result) {
+    hasConflict |= !result.survey().conflicting().isEmpty();
     result.races().forEach(text -> add(ResultCode.DATA_RACE, text));
     result.unread().forEach(exception -> add(ResultCode.UNREAD_EXCEPTION, exception.text()));
   }
@@ -34,8 +41,12 @@ final class RaceCoverage {
 
   void add(CallHistory history) {
     hasComparison |= !history.variables().isEmpty();
+    if (!history.variables().isEmpty()) {
+      compareWithFirst("variables", history.variables());
+    }
     long openUntil = -1;
     for (Entry entry : history.entries()) {
+      compareWithFirst(entry.call(), entry.outcome());
       hasOverlap |= entry.invoked() < openUntil;
       openUntil = Math.max(openUntil, entry.hasEnded() ? entry.returned() : Long.MAX_VALUE);
       hasComparison |= !entry.outcome().equals(Outcome.DONE);
@@ -45,11 +56,24 @@ final class RaceCoverage {
     }
   }
 
+  private void compareWithFirst(Object key, Object seen) {
+    hasVariation = hasVariation || !firstSeen.computeIfAbsent(key, _ -> seen).equals(seen);
+  }
+
+  /** Returns the actions of the calls in threads. */
+  Set<String> raced() {
+    return raced;
+  }
+
   boolean hasOverlap() {
     return hasOverlap;
   }
 
-  /** Returns the warnings of a race that should have made calls of the given actions in threads. */
+  /**
+   * Returns the warnings of the race.
+   *
+   * @param actions the actions that threads should have called, or none for a given scenario
+   */
   List<Diagnostic> warnings(Set<String> actions) {
     List<Diagnostic> warnings = new ArrayList<>();
     if (!hasOverlap) {
@@ -66,6 +90,13 @@ final class RaceCoverage {
           ResultCode.NOTHING_OBSERVED.with(
               "no call has returned a value or refused its step, and the driver shows no variable,"
                   + " so nothing was compared; add a query or a variable"));
+    } else if (!hasVariation && !hasConflict && !actions.isEmpty()) {
+      // Either is enough: a cache always gives the same results, and the JDK hides conflicts.
+      warnings.add(
+          ResultCode.NOTHING_OBSERVED.with(
+              "each call has always had the same outcome, and the threads have not changed anything"
+                  + " that they share. Look for a method that is not called, and for a driver that"
+                  + " does not keep the object under test"));
     }
     Set<String> missing = new TreeSet<>(actions);
     missing.removeAll(raced);

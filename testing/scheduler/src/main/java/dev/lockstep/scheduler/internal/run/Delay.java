@@ -1,5 +1,8 @@
 package dev.lockstep.scheduler.internal.run;
 
+import java.io.IOException;
+import java.io.DataOutput;
+import java.io.DataInput;
 import java.io.Serializable;
 
 /**
@@ -18,5 +21,17 @@ public record Delay(int thread, int site, int visit, int conflicts, long maxStep
 
   public Delay withConflicts(int conflicts) {
     return new Delay(thread, site, visit, conflicts, maxSteps);
+  }
+
+  void writeTo(DataOutput out) throws IOException {
+    out.writeInt(thread);
+    out.writeInt(site);
+    out.writeInt(visit);
+    out.writeInt(conflicts);
+    out.writeLong(maxSteps);
+  }
+
+  static Delay readFrom(DataInput in) throws IOException {
+    return new Delay(in.readInt(), in.readInt(), in.readInt(), in.readInt(), in.readLong());
   }
 }

@@ -1,11 +1,13 @@
 package dev.lockstep.scheduler.internal.run;
 
-import java.io.Serializable;
+import java.io.IOException;
+import java.io.DataOutput;
+import java.io.DataInput;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that decide a run. Instances are immutable and thread-safe. */
-public final class RunOptions implements Serializable, Cloneable {
+public final class RunOptions implements Cloneable {
   /** The state that a run takes over from the previous run in the same JVM. */
   public enum Reuse {
     /** The program's classes are loaded again, so the run depends on its options alone. */
@@ -262,6 +264,77 @@ public final class RunOptions implements Serializable, Cloneable {
 
   public long @Nullable [] switches() {
     return switches == null ? null : switches.clone();
+  }
+
+  /** Writes all fields for {@link #readFrom}. */
+  public void writeTo(DataOutput out) throws IOException {
+    out.writeLong(seed);
+    out.writeBoolean(fineGrained);
+    out.writeLong(randomSeed);
+    out.writeUTF(reuse.name());
+    out.writeBoolean(delay != null);
+    if (delay != null) {
+      delay.writeTo(out);
+    }
+    out.writeInt(preemptionSites.size());
+    for (int site : preemptionSites) {
+      out.writeInt(site);
+    }
+    out.writeBoolean(surveyed);
+    out.writeBoolean(ordinaryTest);
+    out.writeBoolean(lingers);
+    out.writeBoolean(failOnDataRace);
+    out.writeInt(firstSliceSteps);
+    out.writeBoolean(traced);
+    out.writeBoolean(fastForward);
+    out.writeLong(epochMillis);
+    out.writeLong(maxNanos);
+    out.writeLong(maxSteps);
+    write(switches, out);
+    write(turns, out);
+    out.writeBoolean(staleReads);
+  }
+
+  public static RunOptions readFrom(DataInput in) throws IOException {
+    var options = new RunOptions(in.readLong(), in.readBoolean());
+    options.randomSeed = in.readLong();
+    options.reuse = Reuse.valueOf(in.readUTF());
+    options.delay = in.readBoolean() ? Delay.readFrom(in) : null;
+    var sites = new Integer[in.readInt()];
+    for (int i = 0; i < sites.length; i++) {
+      sites[i] = in.readInt();
+    }
+    options.preemptionSites = Set.of(sites);
+    options.surveyed = in.readBoolean();
+    options.ordinaryTest = in.readBoolean();
+    options.lingers = in.readBoolean();
+    options.failOnDataRace = in.readBoolean();
+    options.firstSliceSteps = in.readInt();
+    options.traced = in.readBoolean();
+    options.fastForward = in.readBoolean();
+    options.epochMillis = in.readLong();
+    options.maxNanos = in.readLong();
+    options.maxSteps = in.readLong();
+    options.switches = readLongs(in);
+    options.turns = readLongs(in);
+    options.staleReads = in.readBoolean();
+    return options;
+  }
+
+  private static void write(long @Nullable [] numbers, DataOutput out) throws IOException {
+    out.writeInt(numbers == null ? -1 : numbers.length);
+    for (int i = 0; numbers != null && i < numbers.length; i++) {
+      out.writeLong(numbers[i]);
+    }
+  }
+
+  private static long @Nullable [] readLongs(DataInput in) throws IOException {
+    int length = in.readInt();
+    long[] numbers = length < 0 ? null : new long[length];
+    for (int i = 0; numbers != null && i < length; i++) {
+      numbers[i] = in.readLong();
+    }
+    return numbers;
   }
 
   private RunOptions copy() {

@@ -1,5 +1,9 @@
 package dev.lockstep.scheduler.internal.run;
 
+import java.util.ArrayList;
+import java.io.IOException;
+import java.io.ObjectOutput;
+import java.io.ObjectInput;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +86,83 @@ public record RunResult(
         List.of(),
         Trace.EMPTY,
         List.of());
+  }
+
+  /** Writes this result for {@link #readFrom}, in a short form if it is as plain as most are. */
+  public void writeTo(ObjectOutput out) throws IOException {
+    boolean isPlain =
+        ending == Ending.COMPLETED
+            && message.isEmpty()
+            && printed.isEmpty()
+            && doubt.isEmpty()
+            && remarks.isEmpty()
+            && unread.isEmpty()
+            && trace.size() == 0
+            && trace.switches().length == 0
+            && events.isEmpty();
+    out.writeBoolean(isPlain);
+    if (!isPlain) {
+      out.writeObject(this);
+      return;
+    }
+    out.writeInt(serializedOutput.length);
+    out.write(serializedOutput);
+    out.writeLong(fingerprint);
+    out.writeLong(steps);
+    out.writeLong(nanos);
+    out.writeBoolean(reachedNewCode);
+    out.writeBoolean(fastForwarded);
+    for (List<Delay> delays : List.of(survey.conflicting(), survey.others())) {
+      out.writeInt(delays.size());
+      for (Delay delay : delays) {
+        delay.writeTo(out);
+      }
+    }
+    out.writeInt(races.size());
+    for (String race : races) {
+      out.writeObject(race);
+    }
+  }
+
+  public static RunResult readFrom(ObjectInput in) throws IOException, ClassNotFoundException {
+    if (!in.readBoolean()) {
+      return (RunResult) in.readObject();
+    }
+    byte[] output = new byte[in.readInt()];
+    in.readFully(output);
+    return new RunResult(
+        Ending.COMPLETED,
+        "",
+        output,
+        "",
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        in.readBoolean(),
+        in.readBoolean(),
+        "",
+        "",
+        new Survey(readDelays(in), readDelays(in)),
+        readRaces(in),
+        List.of(),
+        Trace.EMPTY,
+        List.of());
+  }
+
+  private static List<Delay> readDelays(ObjectInput in) throws IOException {
+    List<Delay> delays = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      delays.add(Delay.readFrom(in));
+    }
+    return delays;
+  }
+
+  private static List<String> readRaces(ObjectInput in) throws IOException, ClassNotFoundException {
+    List<String> races = new ArrayList<>();
+    for (int left = in.readInt(); left > 0; left--) {
+      races.add((String) in.readObject());
+    }
+    return races;
   }
 
   /**
