@@ -446,6 +446,8 @@ public final class Drive {
                       })) {
                 jvm.prepareFor(classes.toArray(new Class<?>[0]));
                 return new Race<>(spec, request, jvm).run();
+              } catch (AdapterException e) {
+                throw new IllegalArgumentException(e.getMessage(), e.getCause());
               }
             });
     Result result =
