@@ -83,8 +83,8 @@ final class RaceCoverage {
                   ? "the spec has no two calls that threads may make at the same time. Look at"
                       + " onlyIfAllowed, oneThread and the bounds of the model"
                   : "no two calls have overlapped, because the scheduler found no place to preempt"
-                        + " the code. It does not preempt the classes of the JDK, so race a class"
-                        + " of your own or of a library"));
+                      + " the code. It does not preempt the classes of the JDK, so race a class"
+                      + " of your own or of a library"));
     } else if (!hasComparison) {
       warnings.add(
           ResultCode.NOTHING_OBSERVED.with(

@@ -1,8 +1,8 @@
 package dev.lockstep.scheduler.internal.run;
 
-import java.io.IOException;
-import java.io.DataOutput;
 import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.io.Serializable;
 
 /**

@@ -1,13 +1,14 @@
 package dev.lockstep.scheduler.internal.run;
 
-import java.io.IOException;
-import java.io.DataOutput;
 import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.io.Serializable;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that decide a run. Instances are immutable and thread-safe. */
-public final class RunOptions implements Cloneable {
+public final class RunOptions implements Serializable, Cloneable {
   /** The state that a run takes over from the previous run in the same JVM. */
   public enum Reuse {
     /** The program's classes are loaded again, so the run depends on its options alone. */

@@ -1,10 +1,10 @@
 package dev.lockstep.scheduler.internal.run;
 
-import java.util.ArrayList;
 import java.io.IOException;
-import java.io.ObjectOutput;
 import java.io.ObjectInput;
+import java.io.ObjectOutput;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
