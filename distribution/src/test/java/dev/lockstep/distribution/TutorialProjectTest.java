@@ -110,30 +110,26 @@ class TutorialProjectTest {
   }
 
   @Tag("long")
-  @Test
-  void the_lock_fails_as_the_page_shows_and_passes_with_its_fixes() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"0, oneAtATime", "1, withThreads", "2, onHosts"})
+  void each_bug_of_the_lock_is_found_by_only_one_check_with_the_report_of_the_page(
+      int bug, String check) throws Exception {
     Path project = copy(LOCK);
-    String found = test(project, 1, "-Dlockstep.testbed.shrinkSeconds=86400", THREE_CHECKS);
-    fixLock(project, -1);
+    fixLock(project, bug);
+    String report = matches("(?m)^\\R((?: {4}.*\\R)+)", LOCK_PAGE).get(bug);
 
-    assertThat(found)
-        .contains(
-            matches("(?m)^\\R((?: {4}.*\\R)+)", LOCK_PAGE).stream()
-                .flatMap(String::lines)
-                .map(String::strip)
-                .toList());
-    assertThat(test(project, 0)).contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
+    assertThat(test(project, 1, "-Dlockstep.testbed.shrinkSeconds=86400", THREE_CHECKS))
+        .contains("Tests run: 3, Failures: 1, Errors: 0", "LockTest." + check + ":")
+        .contains(report.lines().map(String::strip).toList());
   }
 
   @Tag("long")
-  @ParameterizedTest
-  @CsvSource({"0, oneAtATime", "1, withThreads", "2, onHosts"})
-  void each_bug_of_the_lock_is_found_by_only_one_check(int bug, String check) throws Exception {
+  @Test
+  void the_lock_passes_with_the_fixes_of_the_page() throws Exception {
     Path project = copy(LOCK);
-    fixLock(project, bug);
+    fixLock(project, -1);
 
-    assertThat(test(project, 1, "-Dlockstep.testbed.shrinkSeconds=0", THREE_CHECKS))
-        .contains("Tests run: 3, Failures: 1, Errors: 0", "LockTest." + check + ":");
+    assertThat(test(project, 0)).contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 0");
   }
 
   /** Makes the changes that the page asks for, except the one with the given index. */
