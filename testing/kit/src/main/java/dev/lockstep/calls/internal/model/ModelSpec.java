@@ -54,6 +54,13 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
     private int depth() {
       return arrival == null ? 0 : arrival.depth;
     }
+
+    @Override
+    public String toString() {
+      return arrival == null
+          ? "that of a new model"
+          : "that of the model after %s -> %s".formatted(arrival.call, arrival.outcome);
+    }
   }
 
   /** The last step of the shortest known path to a state. */
