@@ -27,6 +27,7 @@ public final class RealServers {
       tickTime=500
       initLimit=10
       syncLimit=5
+      maxSessionTimeout=600000
       admin.enableServer=false
       server.1=127.0.0.11:22888:23888;127.0.0.11:22181
       server.2=127.0.0.12:22888:23888;127.0.0.12:22181
@@ -94,7 +95,8 @@ public final class RealServers {
     awaitServing(2, 3);
     start(1);
     awaitServing(1);
-    ZooKeeper session = connect(3);
+    // The expiry of a session is a write, after which server 3 would get a whole snapshot.
+    ZooKeeper session = connect(3, 600_000);
     session.create("/first", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     // The leader logs the next write, but its followers never read it.
     for (int id : List.of(1, 2)) {
@@ -219,7 +221,11 @@ public final class RealServers {
   }
 
   private static ZooKeeper connect(int id) throws IOException {
-    return new ZooKeeper(address(id) + ":" + CLIENT_PORT, 10_000, event -> {});
+    return connect(id, 10_000);
+  }
+
+  private static ZooKeeper connect(int id, int sessionTimeoutMillis) throws IOException {
+    return new ZooKeeper(address(id) + ":" + CLIENT_PORT, sessionTimeoutMillis, event -> {});
   }
 
   private static String address(int id) {
