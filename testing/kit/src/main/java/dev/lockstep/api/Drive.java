@@ -431,6 +431,7 @@ public final class Drive {
                     settings.schedules.isEmpty() ? DEFAULT_WALK_TIME : settings.defaultTimeLimit),
             settings.stepTimeout,
             settings.exclusive,
+            design.exceptions(),
             design.strict());
     Class<?> test = copied.getClass().getNestHost();
     List<Class<?>> classes = new ArrayList<>(List.of(test));

@@ -7,12 +7,15 @@ import dev.lockstep.tlc.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("UnsynchronizedOverridesSynchronized") // These are the planted bugs.
 class RaceTest {
   private static final Design BUFFER = Design.of("race/Buffer.tla");
   private static final Design LATCH = Design.of("race/Latch.tla");
@@ -37,7 +40,7 @@ class RaceTest {
     }
 
     @Action
-    synchronized Integer poll() {
+    synchronized @Nullable Integer poll() {
       return size == 0 ? null : remove();
     }
 
@@ -74,7 +77,7 @@ class RaceTest {
   static final class CheckThenRemove extends Buffer {
     @Action
     @Override
-    Integer poll() {
+    @Nullable Integer poll() {
       return size() == 0 ? null : remove();
     }
   }
@@ -139,7 +142,7 @@ class RaceTest {
     private final ReentrantLock guard = new ReentrantLock();
 
     @Variable(absent = "none")
-    volatile Client holder;
+    volatile @Nullable Client holder;
 
     @Action
     boolean acquire(Client client) {
@@ -216,6 +219,24 @@ class RaceTest {
     int square(int number) {
       return new CachedSquares().square(number);
     }
+  }
+
+  static final class LosesAnException extends Buffer {
+    @Override
+    void wake() {
+      var _ = CompletableFuture.runAsync(() -> Integer.parseInt("x"), Runnable::run);
+      notifyAll();
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void an_unread_exception_keeps_a_race_from_holding_unless_it_is_declared() {
+    Design tolerant = BUFFER.mayThrow(IllegalArgumentException.class);
+
+    assertThat(BUFFER.driver(LosesAnException::new).schedules(100).race().reasonCode())
+        .contains("unread-exception");
+    tolerant.driver(LosesAnException::new).schedules(100).race().assertHolds();
   }
 
   @Test
@@ -298,7 +319,10 @@ class RaceTest {
   @Test
   @Tag("ci")
   void a_call_is_made_only_where_it_is_allowed_if_its_method_says_so() {
-    LATCH.driver(Latch::new).schedules(1_000).race().assertHolds();
+    Result result = LATCH.driver(Latch::new).schedules(1_000).race();
+
+    result.assertHolds();
+    assertThat(result.toString()).contains("never called at once: Release || Release\n");
     LATCH.race(UnguardedLatch::new).assertViolated();
     assertThatIllegalArgumentException()
         .isThrownBy(() -> LATCH.driver(Latch::new).race("Acquire(a) || Release(a)"))

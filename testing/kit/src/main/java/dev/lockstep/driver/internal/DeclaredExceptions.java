@@ -41,6 +41,23 @@ public record DeclaredExceptions(List<Class<? extends Throwable>> classes) {
                     .allMatch(bug -> !bug.isInstance(inner) || bug.isAssignableFrom(type)));
   }
 
+  /** Returns whether the exceptions of a class are declared, if only its name is known. */
+  public boolean includesClass(String name) {
+    for (Class<?> declared : classes) {
+      try {
+        Class<?> type = Class.forName(name, false, Thread.currentThread().getContextClassLoader());
+        if (declared.isAssignableFrom(type)
+            && BUGS.stream()
+                .allMatch(bug -> !bug.isAssignableFrom(type) || bug.isAssignableFrom(declared))) {
+          return true;
+        }
+      } catch (ClassNotFoundException e) {
+        return false;
+      }
+    }
+    return false;
+  }
+
   /** Returns whether an exception or one of its causes is declared. */
   public boolean includesCauseOf(Throwable thrown) {
     return causes(thrown).anyMatch(this::includes);

@@ -51,7 +51,7 @@ public final class Race<S> {
   private final CallSpec<S> spec;
   private final RaceRequest request;
   private final Jvm jvm;
-  private final RaceCoverage coverage = new RaceCoverage();
+  private final RaceCoverage coverage;
   private final Map<Integer, byte[]> programs = new HashMap<>();
   private final long startNanos = System.nanoTime();
 
@@ -68,6 +68,7 @@ public final class Race<S> {
     this.spec = spec;
     this.request = request;
     this.jvm = jvm;
+    this.coverage = new RaceCoverage(request.exceptions());
   }
 
   /**
@@ -178,6 +179,7 @@ public final class Race<S> {
     ScheduleSearch search = search(scenario, /* staleReads= */ false);
     Optional<Suspect> suspect = search.run(length);
     schedules += search.schedules();
+    coverage.add(scenario);
     tried.merge(scenario, search.schedules(), Math::max);
     if (search.hasDataRace()) {
       racy.add(scenario);
@@ -203,8 +205,8 @@ public final class Race<S> {
     return new Report(
         assessment,
         heading(assessment)
-            + "\ncalled in threads: "
-            + String.join(", ", coverage.raced())
+            + "\n"
+            + coverage.describe()
             + "\nnot preempted: "
             + String.join(", ", libraries)
             + warnings.stream()

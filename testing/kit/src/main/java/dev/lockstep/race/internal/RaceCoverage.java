@@ -5,9 +5,12 @@ import dev.lockstep.calls.internal.CallHistory.Entry;
 import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.driver.internal.DeclaredExceptions;
 import dev.lockstep.scheduler.internal.run.RunResult;
+import dev.lockstep.scheduler.internal.run.UnreadException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +19,14 @@ import java.util.TreeSet;
 
 /** Collects what the runs of a race have tested, and the warnings that weaken its verdict. */
 final class RaceCoverage {
+  private static final int MAX_SHOWN_PAIRS = 6;
+
   /** The warnings of the runs, by their first lines. */
   private final Map<String, Diagnostic> ofRuns = new LinkedHashMap<>();
 
   private final Set<String> raced = new TreeSet<>();
+  private final Set<List<String>> pairs = new HashSet<>();
+  private final DeclaredExceptions declared;
   private boolean hasOverlap;
   private boolean hasComparison;
   private boolean hasConflict;
@@ -29,10 +36,28 @@ final class RaceCoverage {
 
   private boolean hasVariation;
 
+  RaceCoverage(DeclaredExceptions declared) {
+    this.declared = declared;
+  }
+
+  void add(Scenario scenario) {
+    for (Scenario.Placed one : scenario.calls()) {
+      for (Scenario.Placed other : scenario.calls()) {
+        if (one.thread() > 0 && other.thread() > 0 && one.thread() != other.thread()) {
+          pairs.add(List.of(one.call().name(), other.call().name()));
+        }
+      }
+    }
+  }
+
   void add(RunResult result) {
     hasConflict |= !result.survey().conflicting().isEmpty();
     result.races().forEach(text -> add(ResultCode.DATA_RACE, text));
-    result.unread().forEach(exception -> add(ResultCode.UNREAD_EXCEPTION, exception.text()));
+    for (UnreadException.Summary exception : result.unread()) {
+      if (!declared.includesClass(exception.type())) {
+        add(ResultCode.UNREAD_EXCEPTION, exception.text());
+      }
+    }
   }
 
   private void add(ResultCode code, String text) {
@@ -60,9 +85,20 @@ final class RaceCoverage {
     hasVariation = hasVariation || !firstSeen.computeIfAbsent(key, _ -> seen).equals(seen);
   }
 
-  /** Returns the actions of the calls in threads. */
-  Set<String> raced() {
-    return raced;
+  /** Names the actions that threads have called, and the pairs that two threads never had. */
+  String describe() {
+    List<String> missing = new ArrayList<>();
+    for (String one : raced) {
+      raced.stream()
+          .filter(other -> one.compareTo(other) <= 0 && !pairs.contains(List.of(one, other)))
+          .forEach(other -> missing.add(one + " || " + other));
+    }
+    int shown = Math.min(missing.size(), MAX_SHOWN_PAIRS);
+    return "called in threads: "
+        + String.join(", ", raced)
+        + (shown == 0 ? "" : "\nnever called at once: ")
+        + String.join(", ", missing.subList(0, shown))
+        + (shown == missing.size() ? "" : ", and " + (missing.size() - shown) + " more");
   }
 
   boolean hasOverlap() {

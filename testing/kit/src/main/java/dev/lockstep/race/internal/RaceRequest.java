@@ -2,6 +2,7 @@ package dev.lockstep.race.internal;
 
 import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.common.internal.result.Strictness;
+import dev.lockstep.driver.internal.DeclaredExceptions;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import java.io.Serializable;
 import java.time.Duration;
@@ -26,6 +27,7 @@ public record RaceRequest(
     Duration timeLimit,
     Duration stepTimeout,
     List<Set<String>> exclusive,
+    DeclaredExceptions exceptions,
     Strictness strict) {
 
   /** The default number of schedules, if the scenarios are drawn. */
