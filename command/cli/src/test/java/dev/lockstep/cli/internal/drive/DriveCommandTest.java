@@ -290,7 +290,7 @@ class DriveCommandTest {
   @Test
   void a_budget_that_runs_out_ends_with_exit_code_3() {
     CommandRun run = drive(CORRECT_DRIVER, "--budget-steps", "1");
-    run.assertInconclusive().contains("not finished: the limit of 1 steps was reached");
+    run.assertInconclusive().contains("not finished: the limit of 1 step was reached");
   }
 
   @Test
@@ -339,7 +339,7 @@ class DriveCommandTest {
             "TurnOn=broken");
     run.assertInconclusive()
         .contains("not seen to take any step")
-        .contains("1 steps were refused, as they may be; 1 more can only be reached through them")
+        .contains("1 step was refused, as it may be; 1 more can only be reached through it")
         .doesNotContain("never taken");
   }
 

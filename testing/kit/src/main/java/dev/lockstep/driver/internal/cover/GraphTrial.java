@@ -4,6 +4,7 @@ import static dev.lockstep.kit.internal.Tasks.since;
 import static dev.lockstep.kit.internal.Texts.format;
 
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.driver.internal.DriveProgress;
 import dev.lockstep.driver.internal.PathLength;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
@@ -581,7 +582,7 @@ public final class GraphTrial {
     }
     if (summary.steps > options.maxSteps()) {
       throw new BudgetExhaustedException(
-          format("the limit of %,d steps was reached", options.maxSteps()));
+          "the limit of " + TextFormats.count(options.maxSteps(), "step") + " was reached");
     }
     if ((summary.steps & 0xff) == 0) {
       listener.accept(

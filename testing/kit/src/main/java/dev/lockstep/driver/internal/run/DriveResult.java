@@ -125,8 +125,8 @@ public record DriveResult(
             lines.add("  " + action + ": " + TextFormats.count(count.taken(), "step")));
     lines.add(
         Texts.format(
-            "%,d steps that the spec forbids tried, %,d of them not applicable: none taken",
-            summary.forbiddenTried, summary.notApplicable));
+            "%s that the spec forbids tried, %,d of them not applicable: none taken",
+            TextFormats.count(summary.forbiddenTried, "step"), summary.notApplicable));
     if (summary.beyondTried > 0) {
       lines.add(
           TextFormats.count(summary.beyondTried, "step") + " taken beyond the bounds of the model");

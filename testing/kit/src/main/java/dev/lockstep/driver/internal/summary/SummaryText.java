@@ -32,12 +32,12 @@ public final class SummaryText {
     lines.add(
         format(
             summary.cut
-                ? "%,d of the first %,d states and %,d of the %,d steps between them taken, on %s"
-                : "%,d of %,d states and %,d of %,d steps of the spec taken, on %s",
+                ? "%,d of the first %s and %,d of the %s between them taken, on %s"
+                : "%,d of %s and %,d of %s of the spec taken, on %s",
             summary.states,
-            summary.allStates,
+            TextFormats.count(summary.allStates, "state"),
             summary.edges,
-            summary.allEdges,
+            TextFormats.count(summary.allEdges, "step"),
             TextFormats.count(summary.paths, "path")));
     if (summary.finding().isPresent()) {
       lines.addAll(findings(summary, width, names));
@@ -76,8 +76,10 @@ public final class SummaryText {
   /** Returns a line with the running time and the speed of a trial. */
   public static String timing(DriveSummary summary) {
     return format(
-        "%.1f s, %,d steps of the code, %,d a second",
-        summary.elapsed.toMillis() / 1000.0, summary.steps, summary.stepsPerSecond());
+        "%.1f s, %s of the code, %,d a second",
+        summary.elapsed.toMillis() / 1000.0,
+        TextFormats.count(summary.steps, "step"),
+        summary.stepsPerSecond());
   }
 
   private static List<String> actions(DriveSummary summary) {
@@ -112,15 +114,20 @@ public final class SummaryText {
     if (notTaken.refused() > 0) {
       lines.add(
           format(
-              "%,d steps were refused, as they may be; %,d more can only be reached through them",
-              notTaken.refused(), notTaken.behind()));
+              notTaken.refused() == 1
+                  ? "%,d step was refused, as it may be; %,d more can only be reached through it"
+                  : "%,d steps were refused, as they may be; %,d more can only be reached through"
+                        + " them",
+              notTaken.refused(),
+              notTaken.behind()));
     }
     if (notTaken.notChosen() > 0) {
       lines.add(
           format(
-              "%,d steps were never taken: the code always chose another outcome that the spec"
+              "%s never taken: the code always chose another outcome that the spec"
                   + " allows, there or before, or what is observed does not tell them apart",
-              notTaken.notChosen()));
+              TextFormats.count(notTaken.notChosen(), "step")
+                  + (notTaken.notChosen() == 1 ? " was" : " were")));
     }
     return lines;
   }
@@ -130,8 +137,9 @@ public final class SummaryText {
     if (summary.forbiddenTried > 0) {
       lines.add(
           format(
-              "%,d steps that the spec forbids tried in %,d states: none taken",
-              summary.forbiddenTried, summary.forbiddenStates));
+              "%s that the spec forbids tried in %s: none taken",
+              TextFormats.count(summary.forbiddenTried, "step"),
+              TextFormats.count(summary.forbiddenStates, "state")));
     } else if (summary.forbiddenStates > 0) {
       lines.add("the spec forbids no step in any state that was tried");
     } else {
@@ -153,21 +161,24 @@ public final class SummaryText {
       lines.add(
           format(
               summary.cut
-                  ? "%,d steps tried that lead out of the states explored within the budget"
-                  : "%,d steps tried that lead out of the bounds of the model",
-              summary.beyondTried));
+                  ? "%s tried that %s out of the states explored within the budget"
+                  : "%s tried that %s out of the bounds of the model",
+              TextFormats.count(summary.beyondTried, "step"),
+              summary.beyondTried == 1 ? "leads" : "lead"));
     }
     if (summary.otherWays.ways() > 0) {
       lines.add(
           format(
-              "%,d more steps on %,d other paths to the same states (seed %d): no difference",
-              summary.otherWays.steps(), summary.otherWays.ways(), summary.otherWays.seed()));
+              "%s on %s to the same states (seed %d): no difference",
+              TextFormats.count(summary.otherWays.steps(), "more step"),
+              TextFormats.count(summary.otherWays.ways(), "other path"),
+              summary.otherWays.seed()));
     }
     if (summary.enabledAsked > 0) {
       lines.add(
           format(
-              "what the code would accept is what the spec allows, in %,d states",
-              summary.enabledAsked));
+              "what the code would accept is what the spec allows, in %s",
+              TextFormats.count(summary.enabledAsked, "state")));
     }
     return lines;
   }
@@ -177,7 +188,11 @@ public final class SummaryText {
     summary.unsupported.forEach(
         (action, reason) -> lines.add("not supported: " + action + ": " + reason));
     if (summary.notSupported > 0) {
-      lines.add(format("  %,d steps of the model are left out as a result", summary.notSupported));
+      lines.add(
+          format(
+              "  %s of the model %s left out as a result",
+              TextFormats.count(summary.notSupported, "step"),
+              summary.notSupported == 1 ? "is" : "are"));
     }
     summary
         .freedom
