@@ -182,6 +182,18 @@ public final class JdkAccess {
     }
   }
 
+  /** Returns the entries that options have appended to the boot class path. */
+  public static String bootClassPath() {
+    try {
+      return (String)
+          Class.forName("jdk.internal.misc.VM")
+              .getMethod("getSavedProperty", String.class)
+              .invoke(null, "jdk.boot.class.path.append");
+    } catch (ReflectiveOperationException e) {
+      throw failure(e);
+    }
+  }
+
   /** Makes the JDK ask an enum for its constants again. */
   public static void forgetEnumConstants(Class<?> type) {
     try {

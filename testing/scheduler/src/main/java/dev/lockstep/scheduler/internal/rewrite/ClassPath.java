@@ -1,5 +1,6 @@
 package dev.lockstep.scheduler.internal.rewrite;
 
+import dev.lockstep.scheduler.internal.jdk.JdkAccess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,8 +25,10 @@ final class ClassPath {
       jdkPackages.addAll(module.getPackages());
     }
     List<URL> urls = new ArrayList<>();
+    String path =
+        JdkAccess.bootClassPath() + File.pathSeparator + System.getProperty("java.class.path");
     try {
-      for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      for (String entry : path.split(File.pathSeparator, -1)) {
         urls.add(new File(entry).getCanonicalFile().toURI().toURL());
       }
     } catch (IOException e) {
