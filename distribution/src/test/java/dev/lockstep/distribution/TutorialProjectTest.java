@@ -38,10 +38,11 @@ class TutorialProjectTest {
   private final List<Path> links = new ArrayList<>();
 
   @Test
-  void the_page_shows_exactly_the_files_of_the_project() throws IOException {
+  void the_page_shows_exactly_the_sources_of_the_project() throws IOException {
     List<String> shown = new ArrayList<>();
     int testClass = -1;
-    for (String block : matches(CODE_BLOCK, ROOT.resolve("docs/tutorials/your-own-protocol.md"))) {
+    Path page = ROOT.resolve("docs/tutorials/your-own-protocol.md");
+    for (String block : matches(CODE_BLOCK, page)) {
       String code = withoutSpace(block);
       if (code.startsWith("@") || code.startsWith("static")) {
         shown.set(testClass, shown.get(testClass).replaceFirst("}$", "") + code + "}");
@@ -52,7 +53,11 @@ class TutorialProjectTest {
     }
     List<String> files = new ArrayList<>();
     for (Path file : files(PROJECT)) {
-      files.add(withoutSpace(Files.readString(file)));
+      if (file.startsWith(PROJECT.resolve("src"))) {
+        files.add(withoutSpace(Files.readString(file)));
+      } else {
+        assertThat(page).content().contains("/own-protocol/" + file.getFileName() + ")");
+      }
     }
 
     assertThat(shown).containsExactlyInAnyOrderElementsOf(files);

@@ -19,7 +19,7 @@ final class ManualSizeTest {
   }
 
   @Test
-  void the_manual_for_users_has_less_than_540000_bytes() throws IOException {
+  void the_manual_for_users_has_less_than_535000_bytes() throws IOException {
     try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
       long bytes =
           files
@@ -32,7 +32,7 @@ final class ManualSizeTest {
       assertThat(bytes)
           .as("cut what other pages or comments already say, as docs/dev/manual.md describes")
           .isPositive()
-          .isLessThan(540_000);
+          .isLessThan(535_000);
     }
   }
 }
