@@ -125,7 +125,8 @@ final class RaceCoverage {
       warnings.add(
           ResultCode.NOTHING_OBSERVED.with(
               "no call has returned a value or refused its step, and the driver shows no variable,"
-                  + " so nothing was compared; add a query or a variable"));
+                  + " so nothing was compared. Add a query or a variable, or accept this if the"
+                  + " test is only about exceptions and calls that hang"));
     } else if (!hasVariation && !hasConflict && !actions.isEmpty()) {
       // Either is enough: a cache always gives the same results, and the JDK hides conflicts.
       warnings.add(
