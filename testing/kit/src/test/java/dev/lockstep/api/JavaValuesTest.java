@@ -139,6 +139,7 @@ final class JavaValuesTest {
     }
 
     @Action(refusedBy = IllegalStateException.class)
+    @SuppressWarnings("ReferenceEquality") // Only identity shows that this call has added the key.
     Future<Boolean> put(Key key) {
       return later(
           () -> {

@@ -117,7 +117,7 @@ public final class SummaryText {
               notTaken.refused() == 1
                   ? "%,d step was refused, as it may be; %,d more can only be reached through it"
                   : "%,d steps were refused, as they may be; %,d more can only be reached through"
-                        + " them",
+                      + " them",
               notTaken.refused(),
               notTaken.behind()));
     }
