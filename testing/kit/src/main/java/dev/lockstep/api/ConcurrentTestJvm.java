@@ -36,13 +36,10 @@ final class ConcurrentTestJvm implements Race.Jvm, AutoCloseable {
 
   /**
    * Most tests end before the optimising compiler, or a copy of each hot method handle, would have
-   * paid off. The verifier would check each copy of a class again, and load many unused ones.
+   * paid off.
    */
   private static final List<String> QUICK_START =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-Djava.lang.invoke.MethodHandle.CUSTOMIZE_THRESHOLD=-1",
-          "-XX:-BytecodeVerificationRemote");
+      List.of("-XX:TieredStopAtLevel=1", "-Djava.lang.invoke.MethodHandle.CUSTOMIZE_THRESHOLD=-1");
 
   private final Class<?> anchor;
   private final boolean runsJUnit;

@@ -13,6 +13,7 @@ import dev.lockstep.scheduler.internal.run.RunResult;
 import dev.lockstep.tlc.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ final class ConcurrentTestRun implements Subject {
           + " create the objects there with their constructors.";
   private static final String ESCAPE = "The scheduler cannot control one of them.";
   private static final int MAX_WARNINGS = 5;
+  private static final int MAX_HELD_BYTES = 16 << 20;
 
   // An ordinary test was not written to be repeated, and a suite has many.
   private static final int ORDINARY_SCHEDULES = 100;
@@ -57,6 +59,11 @@ final class ConcurrentTestRun implements Subject {
   private final Strictness strictness;
   private final Set<Diagnostic> recordingWarnings = new LinkedHashSet<>();
   private final Set<String> withoutPoints = new TreeSet<>();
+
+  /** The logs and histories that have held, which many schedules repeat. */
+  private final Set<List<@Nullable Transcript>> heldTranscripts = new HashSet<>();
+
+  private long heldBytes;
   private final long startNanos = System.nanoTime();
   private @Nullable String failedAssumption;
   private boolean hasRunToEnd;
@@ -289,6 +296,9 @@ final class ConcurrentTestRun implements Subject {
     }
     hasRunToEnd = true;
     List<Assessment> parts = new ArrayList<>(List.of(Assessment.of(Verdict.HOLDS, List.of())));
+    if (heldTranscripts.contains(output.transcripts())) {
+      return parts.getFirst();
+    }
     check(output, /* withReport= */ false).forEach(result -> parts.add(result.assessment()));
     Assessment worst = Assessment.worstOf(parts);
     if (worst.verdict() != Verdict.HOLDS) {
@@ -298,6 +308,10 @@ final class ConcurrentTestRun implements Subject {
     worst.warnings().stream()
         .limit(MAX_WARNINGS - recordingWarnings.size())
         .forEach(recordingWarnings::add);
+    if (heldBytes < MAX_HELD_BYTES) {
+      heldBytes += completed.serializedOutput().length;
+      heldTranscripts.add(output.transcripts());
+    }
     return parts.getFirst();
   }
 
