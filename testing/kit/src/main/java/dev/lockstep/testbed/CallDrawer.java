@@ -57,12 +57,14 @@ final class CallDrawer<S> {
   private static final int MAX_UPDATES_PER_EFFECT = 5;
 
   /** A call that has not ended, with what it is in the presumed state. */
-  private record OpenCall(Entry entry, boolean isRead, boolean isEnabled, boolean changes) {}
+  private record OpenCall(
+      int process, ActionCall call, boolean isRead, boolean isEnabled, boolean changes) {}
 
   private final CallSpec<S> spec;
   private final SplittableRandom random;
   private final SortedMap<Long, Entry> entriesByLine = new TreeMap<>();
   private final Map<Integer, OpenCall> openCalls = new HashMap<>();
+  private final Map<Integer, Long> invocationLines = new HashMap<>();
   private final Map<List<Integer>, Queue<ActionCall>> openingReads = new HashMap<>();
   private final Map<String, Set<String>> exceptionsByAction = new HashMap<>();
   private final Set<String> offeredActions = new TreeSet<>();
@@ -111,15 +113,21 @@ final class CallDrawer<S> {
         exceptions.add(threw.type());
       }
     }
-    var entry = new Entry(question.process(), call, Outcome.UNKNOWN, question.line(), 0);
     boolean isRead = isFinal || isOpening || spec.isQuery(call);
     hasMadeRead |= isRead;
     openCalls.put(
-        question.driver(), new OpenCall(entry, isRead, !steps.isEmpty(), changes(from, call)));
-    if (!spec.isQuery(call)) {
-      entriesByLine.put(entry.invoked(), entry);
-    }
+        question.driver(),
+        new OpenCall(question.process(), call, isRead, !steps.isEmpty(), changes(from, call)));
     return new Drawn(call, exceptions, isOpening);
+  }
+
+  /** Takes note of the line at which a drawn call begins. */
+  void invoked(int driver, long line) {
+    OpenCall open = Objects.requireNonNull(openCalls.get(driver));
+    invocationLines.put(driver, line);
+    if (!spec.isQuery(open.call())) {
+      entriesByLine.put(line, new Entry(open.process(), open.call(), Outcome.UNKNOWN, line, 0));
+    }
   }
 
   /** Returns the calls that may be made although the real state is unknown, in a random order. */
@@ -180,18 +188,17 @@ final class CallDrawer<S> {
   /** Takes note of the end of a call. A null outcome means that it had no effect. */
   void end(int driver, @Nullable Outcome outcome, int line) throws InterruptedException {
     OpenCall open = Objects.requireNonNull(openCalls.remove(driver));
-    Entry begun = open.entry();
+    long invoked = Objects.requireNonNull(invocationLines.remove(driver));
     if (outcome == null) {
-      entriesByLine.remove(begun.invoked());
+      entriesByLine.remove(invoked);
       return;
     }
     updates += open.isRead() ? 0 : 1;
     if (outcome instanceof Outcome.Unknown) {
       return;
     }
-    ActionCall call = begun.call();
-    entriesByLine.put(
-        begun.invoked(), new Entry(begun.thread(), call, outcome, begun.invoked(), line));
+    ActionCall call = open.call();
+    entriesByLine.put(invoked, new Entry(open.process(), call, outcome, invoked, line));
     hasResult |= !outcome.equals(Outcome.DONE);
     if (open.isEnabled() && !(outcome instanceof Outcome.Refused)) {
       effects += open.changes() ? 1 : 0;

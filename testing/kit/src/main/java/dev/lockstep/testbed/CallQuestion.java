@@ -16,15 +16,16 @@ sealed interface CallQuestion extends Serializable {
   record Bind(String driverClass) implements CallQuestion {}
 
   /**
-   * Asks for the next call of a driver, and says that it begins. The answer is {@link Drawn}.
+   * Asks for the next call of a driver. The answer is {@link Drawn}.
    *
    * @param driver the number of the driver, which no other one of the run has
    * @param starts the number of processes that have been started on nodes
-   * @param line the line of the invocation in the history
    * @param finalRead the index of a final read, or -1
    */
-  record Begin(int driver, int process, int starts, int line, int finalRead)
-      implements CallQuestion {}
+  record Begin(int driver, int process, int starts, int finalRead) implements CallQuestion {}
+
+  /** Gives the line of a call's invocation. Other clients may have written since it was drawn. */
+  record Invoked(int driver, int line) implements CallQuestion {}
 
   /** Asks whether the spec has a read in the presumed state. */
   record HasRead() implements CallQuestion {}

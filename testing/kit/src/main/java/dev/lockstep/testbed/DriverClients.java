@@ -73,9 +73,7 @@ final class DriverClients {
   /** Makes the final read with this index, or a random call if the index is negative. */
   Drawn call(Client client, int finalRead) throws CallFailedException {
     Session session = session(client);
-    var begin =
-        new CallQuestion.Begin(
-            session.number, client.process(), run.starts, run.history.size() + 1, finalRead);
+    var begin = new CallQuestion.Begin(session.number, client.process(), run.starts, finalRead);
     Drawn drawn = (Drawn) ask(begin);
     List<Object> arguments = PlainValues.all(drawn.call().arguments());
     try {
@@ -110,17 +108,22 @@ final class DriverClients {
     return session.outcome.toString();
   }
 
-  /** Takes note of the last line of the history, which has this type. */
-  void observe(Client client, String type) {
+  /** Takes note of a line of the history, which has this type. */
+  void observe(Client client, String type, int line) {
     Session session = sessions.get(key(client));
-    if (session != null && !type.equals("invoke") && !run.isClosing()) {
+    if (session == null || run.isClosing()) {
+      return;
+    }
+    if (type.equals("invoke")) {
+      ask(new CallQuestion.Invoked(session.number, line));
+    } else {
       Outcome outcome =
           switch (type) {
             case "ok" -> session.outcome;
             case "fail" -> null;
             default -> Outcome.UNKNOWN;
           };
-      ask(new CallQuestion.End(session.number, outcome, run.history.size()));
+      ask(new CallQuestion.End(session.number, outcome, line));
     }
   }
 

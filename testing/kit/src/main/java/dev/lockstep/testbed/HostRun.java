@@ -211,15 +211,16 @@ final class HostRun extends Run<Void> {
   @Override
   void record(Client client, Map<String, @Nullable Object> line) {
     history.append(List.of(history.flatText(line)));
+    int number = history.size();
     workload.observe(client, line);
     if (drivers != null) {
-      drivers.observe(client, String.valueOf(line.get("type")));
+      drivers.observe(client, String.valueOf(line.get("type")), number);
     }
     Object outcome = line.containsKey("error") ? line.get("error") : line.get("value");
     String type = "info".equals(line.get("type")) ? "unknown" : String.valueOf(line.get("type"));
     String key = line.containsKey("key") ? " " + line.get("key") : "";
     String text = type + " " + line.get("f") + key + " on " + client.node() + ": " + outcome;
-    Simulation.report(Event.Kind.CALL, client.name(), text + " (line " + history.size() + ")");
+    Simulation.report(Event.Kind.CALL, client.name(), text + " (line " + number + ")");
   }
 
   @Override

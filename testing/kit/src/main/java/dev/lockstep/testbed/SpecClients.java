@@ -58,6 +58,10 @@ final class SpecClients implements AutoCloseable {
       case CallQuestion.HasRead _ -> drawer().hasRead();
       case CallQuestion.CountFinalReads _ -> drawer().countFinalReads();
       case CallQuestion.Misfit(String problem) -> throw new IllegalArgumentException(problem);
+      case CallQuestion.Invoked(int number, int line) -> {
+        drawer().invoked(number, line);
+        yield true;
+      }
       case CallQuestion.End end -> {
         drawer().end(end.driver(), end.outcome(), end.line());
         yield true;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.lockstep.tlc.Verdict;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -245,6 +246,21 @@ class RaceTest {
 
     result.assertHolds();
     assertThat(result.toString()).contains("holds (500 schedules of ", "seed 0");
+  }
+
+  /** The scheduler removes the modifier of its method, on which its default UID depends. */
+  static final class SerializableBuffer extends Buffer implements Serializable {
+    @Action
+    @Override
+    synchronized boolean offer(int item) {
+      return super.offer(item);
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_serializable_driver_holds() {
+    BUFFER.driver(SerializableBuffer::new).schedules(500).race().assertHolds();
   }
 
   @Test

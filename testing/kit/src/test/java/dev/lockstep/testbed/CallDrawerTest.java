@@ -59,8 +59,8 @@ final class CallDrawerTest {
     var drawer = new CallDrawer<>(spec, 1);
     int driver = 0;
     for (int i = 0; i < CALLS; i++) {
-      ActionCall call =
-          drawer.begin(new CallQuestion.Begin(driver, driver, 1, 2 * i + 1, -1)).call();
+      ActionCall call = drawer.begin(new CallQuestion.Begin(driver, driver, 1, -1)).call();
+      drawer.invoked(driver, 2 * i + 1);
       CallSpec.Step<Integer> step =
           spec.steps(count, call).stream()
               .findFirst()
@@ -70,6 +70,23 @@ final class CallDrawerTest {
       driver += isLost.test(i) ? 1 : 0;
     }
     return drawer;
+  }
+
+  @Test
+  void calls_keep_their_own_lines_if_they_begin_in_another_order_than_they_were_drawn()
+      throws InterruptedException {
+    var drawer = new CallDrawer<>(new Counter(CALLS, true), 1);
+    drawer.begin(new CallQuestion.Begin(0, 0, 1, -1));
+    drawer.begin(new CallQuestion.Begin(1, 1, 1, -1));
+
+    drawer.invoked(1, 1);
+    drawer.invoked(0, 2);
+    drawer.end(0, Outcome.REFUSED, 3);
+    drawer.end(1, Outcome.REFUSED, 4);
+
+    assertThat(drawer.history().entries())
+        .map(entry -> entry.thread() + ": " + entry.invoked() + " to " + entry.returned())
+        .containsExactly("1: 1 to 4", "0: 2 to 3");
   }
 
   @Test

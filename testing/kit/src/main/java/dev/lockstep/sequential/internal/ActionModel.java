@@ -164,12 +164,13 @@ final class ActionModel implements ObjectModel<State> {
 
   @Override
   public Optional<String> problemOfAnswer(Operation operation) {
-    Value no = new Value.Bool(false);
-    if (operation.argument().equals(no)
-        && operation.result().equals(no)
+    Value response = operation.result();
+    if (operation.argument().equals(response)
+        && (response.equals(new Value.Bool(false)) || response.plain().equals("refused"))
         && arity(actions(operation).getFirst()) == 1) {
       return Optional.of(
-          "false may repeat the argument or refuse the step; log the argument as [false]");
+          "%1$s may repeat the argument or refuse the step; log the argument as [%1$s]"
+              .formatted(response));
     }
     return SpecModel.problem(() -> values.of(operation.result()));
   }

@@ -72,6 +72,13 @@ final class ActionModelTest {
   }
 
   @Test
+  void a_response_that_may_be_an_echo_or_a_refusal_is_bad_input() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> check(JAR, "count `refused` `refused`"))
+        .withMessageContaining("log the argument as [\"refused\"]");
+  }
+
+  @Test
   void an_operation_must_fit_an_action() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> check(JAR, "drop null true"))

@@ -69,6 +69,17 @@ public final class Serialization {
     try (var in =
         new ObjectInputStream(new Source(bytes)) {
           @Override
+          protected ObjectStreamClass readClassDescriptor()
+              throws IOException, ClassNotFoundException {
+            // The scheduler's rewriting changes a class's default serialVersionUID, but no field.
+            ObjectStreamClass sent = super.readClassDescriptor();
+            ObjectStreamClass own = ObjectStreamClass.lookup(resolveClass(sent));
+            return own == null || own.getSerialVersionUID() == sent.getSerialVersionUID()
+                ? sent
+                : own;
+          }
+
+          @Override
           protected Class<?> resolveClass(ObjectStreamClass type)
               throws IOException, ClassNotFoundException {
             try {
