@@ -105,6 +105,11 @@ public final class Disk {
     return files;
   }
 
+  /** Lets the host read a real folder of classes, even if that is in a place such as /tmp. */
+  public void showClassFolder(Path folder) {
+    tree.programFolders.add(folder.normalize());
+  }
+
   /** Runs an action on the calling thread, which sees the host's files meanwhile. */
   public <T extends @Nullable Object> T access(Callable<T> action) throws Exception {
     SimulatedGroup group = Simulation.newGroup(host);

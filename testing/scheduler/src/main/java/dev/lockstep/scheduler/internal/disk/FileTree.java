@@ -45,6 +45,7 @@ final class FileTree {
 
   final Path workingFolder;
   final List<RegularFile> files = new ArrayList<>();
+  final List<Path> programFolders = new ArrayList<>(PROGRAM_FOLDERS);
   private final Path realFolder;
   private final Path realRoot;
   private final Node root;
@@ -100,9 +101,9 @@ final class FileTree {
     return new Place(path, Path.of(realRoot + path.toString()), false, parent, node);
   }
 
-  private static boolean isVisible(Path path) {
+  private boolean isVisible(Path path) {
     return HIDDEN.stream().noneMatch(path::startsWith)
-        || PROGRAM_FOLDERS.stream().anyMatch(path::startsWith)
+        || programFolders.stream().anyMatch(path::startsWith)
         || path.toString().endsWith(".jar");
   }
 

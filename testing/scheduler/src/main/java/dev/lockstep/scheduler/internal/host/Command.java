@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param body the code of the main thread
  * @param properties the system properties that the process has besides the fixed ones
  * @param environment all of its environment variables
+ * @param classPath the absolute paths of real jars and folders, in which the process looks for
+ *     classes and resources before it looks in the task's class path
  * @param sharesClasses whether the process uses the task's classes and static fields. That is
  *     faster, but a failure may then be a false alarm
  */
@@ -26,8 +28,15 @@ public record Command(
     Callback<?> body,
     Map<String, String> properties,
     Map<String, String> environment,
+    List<String> classPath,
     boolean sharesClasses)
     implements Serializable {
+
+  public Command {
+    if (sharesClasses && !classPath.isEmpty()) {
+      throw new IllegalArgumentException("A process with shared classes has no own class path.");
+    }
+  }
 
   /** Returns a command that runs a class as the JDK's launcher does. */
   public static Command main(String className, List<String> arguments) {
@@ -37,7 +46,7 @@ public record Command(
 
   /** Returns a command whose main thread runs a callback. */
   public static Command of(String name, Callback<?> body) {
-    return new Command(name, body, Map.of(), Map.of(), false);
+    return new Command(name, body, Map.of(), Map.of(), List.of(), false);
   }
 
   /** Returns a command for a process that does nothing until it is called, and does not end. */
@@ -53,15 +62,19 @@ public record Command(
   }
 
   public Command withProperties(Map<String, String> properties) {
-    return new Command(name, body, Map.copyOf(properties), environment, sharesClasses);
+    return new Command(name, body, Map.copyOf(properties), environment, classPath, sharesClasses);
   }
 
   public Command withEnvironment(Map<String, String> environment) {
-    return new Command(name, body, properties, Map.copyOf(environment), sharesClasses);
+    return new Command(name, body, properties, Map.copyOf(environment), classPath, sharesClasses);
+  }
+
+  public Command withClassPath(List<String> classPath) {
+    return new Command(name, body, properties, environment, List.copyOf(classPath), sharesClasses);
   }
 
   public Command withSharedClasses(boolean sharesClasses) {
-    return new Command(name, body, properties, environment, sharesClasses);
+    return new Command(name, body, properties, environment, classPath, sharesClasses);
   }
 
   private static String runMain(String className, String[] arguments) throws Throwable {

@@ -158,6 +158,9 @@ final class JdkFields {
     for (String name : INHERITED) {
       properties.setProperty(name, real.getProperty(name, ""));
     }
+    List<String> classPath = new ArrayList<>(process.command.classPath());
+    classPath.add(properties.getProperty("java.class.path"));
+    properties.setProperty("java.class.path", String.join(File.pathSeparator, classPath));
     properties.setProperty("user.dir", process.host.folder().toString());
     properties.setProperty("user.home", process.host.folder().toString());
     properties.setProperty("java.io.tmpdir", "/tmp");

@@ -4,26 +4,32 @@ import dev.lockstep.scheduler.internal.runtime.StaticState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Gives each process a class loader that no other live process has.
  *
  * <p>Loading and compiling the classes again is most of the cost of a restart. If the run's options
- * allow it, a process therefore gets the loader of one that has ended, and the static initialisers
- * run again.
+ * allow it, a process therefore gets the loader of one that has ended with the same class path, and
+ * the static initialisers run again.
  */
 public final class ProcessLoaders {
   private final ClassLoader taskLoader;
-  private final Supplier<ClassLoader> newLoaders;
+  private final Function<List<String>, ClassLoader> newLoaders;
   private final boolean recycles;
-  private final Deque<ClassLoader> idle = new ArrayDeque<>();
+  private final Map<List<String>, Deque<ClassLoader>> idle = new HashMap<>();
   private final List<SimulatedProcess> users = new ArrayList<>();
 
-  /** Creates the loaders for all runs whose task has the given classes. */
+  /**
+   * Creates the loaders for all runs whose task has the given classes.
+   *
+   * @param newLoaders makes a loader for a {@link Command#classPath}
+   */
   public ProcessLoaders(
-      ClassLoader taskLoader, Supplier<ClassLoader> newLoaders, boolean recycles) {
+      ClassLoader taskLoader, Function<List<String>, ClassLoader> newLoaders, boolean recycles) {
     this.taskLoader = taskLoader;
     this.newLoaders = newLoaders;
     this.recycles = recycles;
@@ -33,14 +39,20 @@ public final class ProcessLoaders {
     if (process.command.sharesClasses()) {
       return taskLoader;
     }
+    List<String> classPath = process.command.classPath();
     if (!recycles) {
-      return newLoaders.get();
+      return newLoaders.apply(classPath);
     }
     takeBack(false);
     users.add(process);
-    ClassLoader loader = idle.isEmpty() ? newLoaders.get() : idle.pop();
+    ClassLoader loader =
+        idle(process).isEmpty() ? newLoaders.apply(classPath) : idle(process).pop();
     StaticState.reset(loader);
     return loader;
+  }
+
+  private Deque<ClassLoader> idle(SimulatedProcess process) {
+    return idle.computeIfAbsent(process.command.classPath(), _ -> new ArrayDeque<>());
   }
 
   /** Takes the loaders back from the processes that have ended, or from all after a run. */
@@ -50,7 +62,7 @@ public final class ProcessLoaders {
         users.remove(user);
         // Nothing can reset the state of native code.
         if (!user.hasLoadedLibrary) {
-          idle.push(user.loader);
+          idle(user).push(user.loader);
         }
       }
     }

@@ -7,6 +7,7 @@ import dev.lockstep.scheduler.internal.runtime.SimulatedGroup;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import java.io.Flushable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +57,7 @@ public final class SimulatedProcess {
     sockets = host.network().newProcess();
     group.attach(SocketTable.class, sockets);
     files = host.disk().attach(group);
+    command.classPath().forEach(entry -> host.disk().showClassFolder(Path.of(entry)));
   }
 
   /** Returns the caller's process, or null if the caller belongs to none. */

@@ -20,21 +20,32 @@ final class ClassPath {
   private final Set<String> jdkPackages = new HashSet<>();
   private final URLClassLoader entries;
 
-  ClassPath() {
+  /** The entries that come before those of the JVM. */
+  final URLClassLoader own;
+
+  /** Creates the class path of this JVM, with further jars and folders at its beginning. */
+  ClassPath(List<String> first) {
     for (Module module : ModuleLayer.boot().modules()) {
       jdkPackages.addAll(module.getPackages());
     }
-    List<URL> urls = new ArrayList<>();
     String path =
         JdkAccess.bootClassPath() + File.pathSeparator + System.getProperty("java.class.path");
+    List<String> all = new ArrayList<>(first);
+    all.addAll(List.of(path.split(File.pathSeparator, -1)));
+    entries = open(all);
+    own = open(first);
+  }
+
+  private static URLClassLoader open(List<String> files) {
+    List<URL> urls = new ArrayList<>();
     try {
-      for (String entry : path.split(File.pathSeparator, -1)) {
-        urls.add(new File(entry).getCanonicalFile().toURI().toURL());
+      for (String file : files) {
+        urls.add(new File(file).getCanonicalFile().toURI().toURL());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    entries = new URLClassLoader(urls.toArray(new URL[0]), null);
+    return new URLClassLoader(urls.toArray(new URL[0]), null);
   }
 
   /** Returns the file with a name such as {@code java/lang/Object.class}, or null. */

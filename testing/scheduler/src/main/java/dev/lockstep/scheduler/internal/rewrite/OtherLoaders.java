@@ -60,7 +60,7 @@ final class OtherLoaders implements ClassFileTransformer {
                   bytes, new ClassHierarchy(loader::getResource), true, key.fineGrained(), false));
     } catch (RuntimeException e) {
       // The JVM would ignore the exception.
-      Scheduler.reportEscape(ProgramClasses.failure(name, e));
+      Scheduler.reportEscape(ClassDefinitions.failure(name, e));
       return null;
     } finally {
       Hooks.reenter();

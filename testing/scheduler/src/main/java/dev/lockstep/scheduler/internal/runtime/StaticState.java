@@ -144,9 +144,7 @@ public final class StaticState {
     try {
       if (entry.type == null || entry.initializer == null) {
         entry.type = Class.forName(entry.name, false, loader);
-        entry.initializer =
-            MethodHandles.privateLookupIn(entry.type, MethodHandles.lookup())
-                .findStatic(entry.type, INITIALIZER, MethodType.methodType(void.class));
+        entry.initializer = initializer(entry.type);
       }
       MethodHandle initializer = entry.initializer;
       use(entry.type.getSuperclass());
@@ -156,6 +154,17 @@ public final class StaticState {
       entry.failure = e instanceof Error error ? error : new ExceptionInInitializerError(e);
     } finally {
       Hooks.endInitializer();
+    }
+  }
+
+  private static MethodHandle initializer(Class<?> type) throws IllegalAccessException {
+    MethodType noArguments = MethodType.methodType(void.class);
+    try {
+      return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+          .findStatic(type, INITIALIZER, noArguments);
+    } catch (NoSuchMethodException e) {
+      // The class has a number because another class path has a version with static fields.
+      return MethodHandles.empty(noArguments);
     }
   }
 }
