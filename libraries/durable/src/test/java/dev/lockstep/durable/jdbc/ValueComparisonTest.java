@@ -625,6 +625,27 @@ class ValueComparisonTest {
         .isThrownBy(() -> answer(json.write("it", Map.of(1, "x")), Map.class));
   }
 
+  record Both<A, B>(A first, B second) {}
+
+  @Test
+  void a_class_that_one_place_declares_is_not_kept_in_another_place() {
+    Both<UUID, UUID> both = new Both<>(new UUID(1, 2), new UUID(3, 4));
+    String text = json.write("it", both);
+
+    assertThat(answer(text, new TypeReference<Both<UUID, UUID>>() {}.getType())).isEqualTo(both);
+    assertThatExceptionOfType(ValueException.class)
+        .isThrownBy(() -> answer(text, new TypeReference<Both<UUID, Object>>() {}.getType()));
+  }
+
+  @Test
+  void the_keys_of_a_map_are_not_turned_into_strings_in_a_place_of_type_object() {
+    String text = json.write("it", Map.of("byNumber", Map.of(1, "x")));
+
+    for (Type type : List.of(Object.class, new TypeReference<Map<String, Object>>() {}.getType())) {
+      assertThatExceptionOfType(ValueException.class).isThrownBy(() -> answer(text, type));
+    }
+  }
+
   record Item(String sku, int id) {}
 
   @Test

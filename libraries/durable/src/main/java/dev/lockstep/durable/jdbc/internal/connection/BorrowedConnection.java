@@ -40,8 +40,6 @@ public final class BorrowedConnection implements AutoCloseable {
      */
     public static final String RECORDED_TYPE = "dev.lockstep.durable.jdbc.Loan$CommitException";
 
-    private static final long serialVersionUID = 1L;
-
     CommitException(SQLException failure) {
       super(failure.getMessage(), SqlDialect.stateOf(failure), failure.getErrorCode(), failure);
     }

@@ -84,7 +84,6 @@ public record DatabaseSetup(
 
   /** Thrown if the database is not supported, or has an unsafe setting that cannot be changed. */
   public static final class UnsuitableException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     UnsuitableException(String message) {
       super(message);

@@ -170,7 +170,6 @@ public final class SchemaLocator {
 
   /** Thrown if the user has to decide which schema holds the executions. */
   public static final class AmbiguousSchemaException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     AmbiguousSchemaException(String message) {
       super(message);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,19 +61,20 @@ public final class OrderFingerprint {
   }
 
   private String hashesOf(List<Object> parts) {
-    List<Object> collections =
-        parts.stream().filter(OrderFingerprint::isOwnKindOfCollection).toList();
-    int content = 0;
-    int order = 0;
+    List<String> contents = new ArrayList<>();
+    List<String> texts = new ArrayList<>();
     try {
-      for (Object collection : collections) {
-        String text = sorting.writeValueAsString(collection);
-        content += CanonicalJson.withoutOrder(text).hashCode();
-        order += text.hashCode();
+      for (Object part : parts.stream().filter(OrderFingerprint::isOwnKindOfCollection).toList()) {
+        String text = sorting.writeValueAsString(part);
+        contents.add(CanonicalJson.withoutOrder(text));
+        texts.add(text);
       }
     } catch (IOException notStandardJson) {
       return "";
     }
-    return collections.isEmpty() ? "" : content + ":" + order;
+    // The order of the parts may change with their classes.
+    contents.sort(null);
+    texts.sort(null);
+    return texts.isEmpty() ? "" : contents.hashCode() + ":" + texts.hashCode();
   }
 }

@@ -64,7 +64,6 @@ public final class RecordedOrder {
   }
 
   private static final class LinkedCollectionInstantiator extends ValueInstantiator.Base {
-    private static final long serialVersionUID = 1L;
 
     LinkedCollectionInstantiator(Class<?> type) {
       super(type);
@@ -82,7 +81,6 @@ public final class RecordedOrder {
   }
 
   private static final class Modifier extends BeanDeserializerModifier {
-    private static final long serialVersionUID = 1L;
 
     @Override
     public JsonDeserializer<?> modifyCollectionDeserializer(
@@ -118,7 +116,6 @@ public final class RecordedOrder {
 
   /** A deserializer that restores the hash order for a text without the note. */
   private static final class HashOrderDeserializer extends DelegatingDeserializer {
-    private static final long serialVersionUID = 1L;
 
     HashOrderDeserializer(JsonDeserializer<?> plain) {
       super(plain);

@@ -3,12 +3,12 @@ package dev.lockstep.durable.jdbc.internal.value;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.ClassUtil;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,9 @@ public final class RecordedSubtypes {
   public static List<String> pairsOfKeys(Map<?, ?> map) {
     return map.keySet().stream()
         .filter(key -> key != null && !(key instanceof String))
-        .map(key -> KEY + classOf(key).getName() + ' ' + KEY + OBJECT + ' ')
+        .map(RecordedSubtypes::classOf)
+        .distinct()
+        .map(type -> KEY + type.getName() + ' ' + KEY + OBJECT + ' ')
         .toList();
   }
 
@@ -70,13 +72,14 @@ public final class RecordedSubtypes {
   public static @Nullable Difference find(
       String pairs, List<Object> parts, @Nullable JavaType declared) {
     Set<String> classes = parts.stream().map(RecordedSubtypes::nameOf).collect(Collectors.toSet());
-    Set<String> arguments = new HashSet<>();
-    addClasses(declared, arguments);
     String[] words = pairs.split(" ", -1);
     for (int i = 0; i + 1 < words.length; i += 2) {
       boolean isUntyped = words[i + 1].equals(OBJECT) || words[i + 1].equals(KEY + OBJECT);
-      Set<String> names = isUntyped ? arguments : classes;
-      if (!names.contains(words[i]) && names.contains(words[i + 1])) {
+      if (isUntyped
+          ? hasUntypedPlace(declared, words[i])
+              && (!words[i].startsWith(KEY)
+                  || parts.stream().anyMatch(RecordedSubtypes::hasTextKey))
+          : !classes.contains(words[i]) && classes.contains(words[i + 1])) {
         return Difference.of(
             words[i],
             isUntyped ? "a string, a number or a list" : words[i + 1],
@@ -86,19 +89,26 @@ public final class RecordedSubtypes {
     return null;
   }
 
-  /** Adds the classes of a type and of its arguments, which are those that a writer cannot know. */
-  private static void addClasses(@Nullable JavaType type, Set<String> names) {
-    if (type != null) {
-      names.add(type.getRawClass().getName());
-      addClasses(type.getContentType(), names);
-      if (type.isTypeOrSubTypeOf(Map.class) && type.getKeyType() != null) {
-        names.add(KEY + type.getKeyType().getRawClass().getName());
-        return;
-      }
-      for (int i = 0; i < type.getRawClass().getTypeParameters().length; i++) {
-        addClasses(type.containedTypeOrUnknown(i), names);
-      }
+  /**
+   * Returns whether an object or a key of the named class may be read as {@code Object}. The text
+   * does not tell where that object was, so it does not help that another place declares its class.
+   */
+  private static boolean hasUntypedPlace(@Nullable JavaType type, String name) {
+    if (type == null || type.getRawClass().getName().equals(name)) {
+      return false;
     }
+    if (type.isTypeOrSubTypeOf(Map.class) && type.getKeyType() != null) {
+      return (name.startsWith(KEY) && type.getKeyType().isJavaLangObject())
+          || hasUntypedPlace(type.getContentType(), name);
+    }
+    return type.isJavaLangObject()
+        || hasUntypedPlace(type.getContentType(), name)
+        || IntStream.range(0, type.getRawClass().getTypeParameters().length)
+            .anyMatch(i -> hasUntypedPlace(type.containedTypeOrUnknown(i), name));
+  }
+
+  private static boolean hasTextKey(Object part) {
+    return part instanceof Map<?, ?> m && m.keySet().stream().anyMatch(String.class::isInstance);
   }
 
   private static String nameOf(Object part) {

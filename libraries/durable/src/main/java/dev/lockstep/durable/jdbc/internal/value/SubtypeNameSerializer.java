@@ -40,8 +40,6 @@ public final class SubtypeNameSerializer extends JsonSerializer<Object>
 
   private static final class Modifier extends BeanSerializerModifier {
 
-    private static final long serialVersionUID = 1L;
-
     @Override
     public JsonSerializer<?> modifySerializer(
         SerializationConfig config, BeanDescription bean, JsonSerializer<?> plain) {

@@ -55,7 +55,6 @@ public final class ZoneModule {
   }
 
   private static final class SerializerModifier extends BeanSerializerModifier {
-    private static final long serialVersionUID = 1L;
 
     @Override
     public JsonSerializer<?> modifySerializer(
@@ -106,7 +105,6 @@ public final class ZoneModule {
   }
 
   private static final class DeserializerModifier extends BeanDeserializerModifier {
-    private static final long serialVersionUID = 1L;
 
     @Override
     public JsonDeserializer<?> modifyDeserializer(
@@ -134,7 +132,6 @@ public final class ZoneModule {
 
   /** A deserializer that moves each date back to its recorded zone. */
   private static final class Restorer extends DelegatingDeserializer {
-    private static final long serialVersionUID = 1L;
 
     Restorer(JsonDeserializer<?> plain) {
       super(plain);
