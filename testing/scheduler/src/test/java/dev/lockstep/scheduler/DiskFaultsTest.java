@@ -1,19 +1,23 @@
 package dev.lockstep.scheduler;
 
 import static dev.lockstep.scheduler.internal.disk.DiskModel.EXT4;
+import static dev.lockstep.scheduler.internal.disk.DiskModel.EXT4_PREFIX;
 import static dev.lockstep.scheduler.internal.disk.DiskModel.POSIX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIOException;
 
+import dev.lockstep.scheduler.internal.disk.Disk;
 import dev.lockstep.scheduler.internal.disk.DiskModel;
 import dev.lockstep.scheduler.internal.host.Command;
 import dev.lockstep.scheduler.internal.host.Host;
+import dev.lockstep.scheduler.internal.host.Hosts;
 import dev.lockstep.scheduler.internal.host.SimulatedProcess;
 import dev.lockstep.scheduler.internal.run.Event;
 import dev.lockstep.scheduler.internal.run.RunResult;
@@ -21,11 +25,14 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.Serializable;
+import java.io.SyncFailedException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +47,7 @@ class DiskFaultsTest {
   private static final Path A = Path.of("a");
   private static final Path B = Path.of("b");
   private static final int FAILURES = 60;
+  private static final int BLOCK = 4_096;
 
   private interface Update extends Serializable {
     void run() throws Exception;
@@ -49,6 +57,20 @@ class DiskFaultsTest {
     try (var channel = FileChannel.open(path, READ)) {
       channel.force(true);
     }
+  }
+
+  private static void write(FileChannel channel, long position, String text) throws IOException {
+    channel.write(ByteBuffer.wrap(text.getBytes(UTF_8)), position);
+  }
+
+  /** Gives the file a two synced blocks, which are full of 1 and 2, and opens it. */
+  private static FileChannel twoBlocks() throws IOException {
+    sync(Files.writeString(A, "1".repeat(BLOCK) + "2".repeat(BLOCK)));
+    return FileChannel.open(A, READ, WRITE);
+  }
+
+  private static Disk disk() {
+    return Hosts.current().list().getFirst().disk();
   }
 
   /**
@@ -68,12 +90,7 @@ class DiskFaultsTest {
                 host.disk()
                     .access(() -> Files.deleteIfExists(B) + "" + Files.writeString(A, "old"));
                 host.disk().setModel(model);
-                host.disk()
-                    .access(
-                        () -> {
-                          update.run();
-                          return 0;
-                        });
+                host.disk().access(() -> run(update));
                 host.powerOff();
                 states.add(host.disk().access(() -> (text(A) + text(B)).strip()));
               }
@@ -141,12 +158,227 @@ class DiskFaultsTest {
   }
 
   @Test
-  void ext4_keeps_a_prefix_of_pages_and_posix_any_sectors() {
+  void an_append_keeps_a_prefix_or_zeros_in_the_last_block_on_ext4_and_any_sectors_on_posix() {
     Update append = () -> Files.writeString(A, "x".repeat(4_093) + "y".repeat(4_096), APPEND);
-    assertThat(states(EXT4, append)).containsExactlyInAnyOrder("a=old", "a=oldx", "a=oldxy");
+    assertThat(states(EXT4, append))
+        .containsExactlyInAnyOrder("a=old", "a=old_", "a=oldx", "a=oldxy");
+    assertThat(states(EXT4_PREFIX, append)).containsExactlyInAnyOrder("a=old", "a=oldx", "a=oldxy");
     assertThat(states(POSIX, append))
         .allMatch(s -> s.startsWith("a=old"))
         .anyMatch(s -> s.contains("_y"));
+  }
+
+  @Test
+  void ext4_orders_the_writes_to_one_block_and_not_those_to_different_blocks() {
+    Update twoBlocks =
+        () -> {
+          try (var channel = twoBlocks()) {
+            write(channel, 0, "x");
+            write(channel, BLOCK, "y");
+          }
+        };
+    assertThat(states(EXT4, twoBlocks))
+        .containsExactlyInAnyOrder("a=12", "a=x12", "a=1y2", "a=x1y2");
+    assertThat(states(EXT4_PREFIX, twoBlocks)).containsExactlyInAnyOrder("a=12", "a=x12", "a=x1y2");
+    Update oneBlock =
+        () -> {
+          try (var channel = twoBlocks()) {
+            write(channel, 3_000, "x");
+            write(channel, 0, "y".repeat(2_000));
+          }
+        };
+    assertThat(states(EXT4, oneBlock)).containsExactlyInAnyOrder("a=12", "a=1x12", "a=y1x12");
+  }
+
+  @Test
+  void ext4_can_store_an_overwrite_without_an_earlier_append_or_creation() {
+    Update update =
+        () -> {
+          Files.createFile(B);
+          try (var channel = FileChannel.open(A, WRITE)) {
+            write(channel, 3, "x");
+            write(channel, 0, "O");
+          }
+        };
+    assertThat(states(EXT4, update)).contains("a=Old", "a=Old b=").doesNotContain("a=Oldx");
+  }
+
+  @Test
+  void ext4_stores_only_the_blocks_that_the_sync_of_a_range_touches() {
+    Update mapped =
+        () -> {
+          try (var channel = twoBlocks()) {
+            var buffer = channel.map(FileChannel.MapMode.READ_WRITE, 0, 2 * BLOCK);
+            buffer.put(0, (byte) 'x').put(BLOCK, (byte) 'y');
+            buffer.force(1_000, 1);
+          }
+        };
+    assertThat(states(EXT4, mapped)).containsExactlyInAnyOrder("a=x12", "a=x1y2");
+    assertThat(states(EXT4_PREFIX, mapped)).containsExactly("a=x1y2");
+    Update synchronous =
+        () -> {
+          try (var channel = twoBlocks();
+              var synced = FileChannel.open(A, WRITE, DSYNC)) {
+            write(channel, 0, "x");
+            write(channel, BLOCK, "y");
+            write(synced, 1_000, "z");
+          }
+        };
+    assertThat(states(EXT4, synchronous)).containsExactlyInAnyOrder("a=x1z12", "a=x1z1y2");
+  }
+
+  @Test
+  void ext4_commits_other_changes_only_for_a_sync_that_needs_the_journal() {
+    assertThat(states(EXT4, createThenForce(0, false)))
+        .containsExactlyInAnyOrder("a=xld", "a=xld b=");
+    assertThat(states(EXT4, createThenForce(0, true))).containsExactly("a=xld b=");
+    assertThat(states(EXT4, createThenForce(3, false))).containsExactly("a=oldx b=");
+  }
+
+  private static Update createThenForce(int position, boolean withMetadata) {
+    return () -> {
+      Files.createFile(B);
+      try (var channel = FileChannel.open(A, WRITE)) {
+        write(channel, position, "x");
+        channel.force(withMetadata);
+      }
+    };
+  }
+
+  @Test
+  void a_lost_truncation_of_a_huge_sparse_file_restores_its_bytes() {
+    Update shrink =
+        () -> {
+          try (var file = new RandomAccessFile(A.toFile(), "rw")) {
+            file.setLength(3L << 30);
+            file.setLength(1);
+          }
+        };
+    Object seen =
+        Scenarios.output(
+            1,
+            hosts -> {
+              Host host = hosts.add("n1");
+              var states = new TreeSet<String>();
+              for (int i = 0; i < FAILURES; i++) {
+                host.powerOn();
+                host.disk().access(() -> Files.writeString(A, "old"));
+                host.disk().syncAll();
+                host.disk().access(() -> run(shrink));
+                host.powerOff();
+                states.add(host.disk().access(() -> head(A) + " " + Files.size(A)));
+              }
+              return states;
+            });
+    assertThat(seen).isEqualTo(Set.of("o 1", "old 3", "old " + (3L << 30)));
+  }
+
+  private static int run(Update update) throws Exception {
+    update.run();
+    return 0;
+  }
+
+  private static String head(Path file) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(3), UTF_8);
+    }
+  }
+
+  @Test
+  void the_seed_decides_the_order_of_a_listing() {
+    assertThat(listing(1, EXT4)).isEqualTo(listing(1, POSIX)).isNotEqualTo(listing(2, EXT4));
+    assertThat(listing(1, EXT4)).isNotEqualTo("01234567").hasSize(8);
+    assertThat(listing(1, EXT4.ofFirstRelease())).isEqualTo("01234567");
+    assertThat(listing(1, POSIX.ofFirstRelease())).isEqualTo("01234567");
+  }
+
+  private static String listing(long seed, DiskModel model) {
+    return (String)
+        Scenarios.output(
+            seed,
+            hosts -> {
+              hosts.add("n1").disk().setModel(model);
+              return disk().access(DiskFaultsTest::createAndList);
+            });
+  }
+
+  private static String createAndList() throws IOException {
+    for (int i = 0; i < 8; i++) {
+      Files.createFile(Path.of("" + i));
+    }
+    String names = String.join("", new File(".").list());
+    try (Stream<Path> paths = Files.list(Path.of(""))) {
+      assertThat(String.join("", paths.map(Path::toString).toList())).isEqualTo(names);
+    }
+    return names;
+  }
+
+  @Test
+  void a_failed_sync_is_reported_once_and_drops_pages_that_reads_still_show() {
+    Update retry =
+        () -> {
+          try (var channel = twoBlocks();
+              var other = new RandomAccessFile(A.toFile(), "rw")) {
+            disk().failNextSync();
+            channel.force(true);
+            write(channel, 0, "x");
+            write(channel, BLOCK, "y");
+            assertThat(catchIOException(() -> channel.force(true)))
+                .hasMessage("Input/output error");
+            assertThat(catchIOException(other.getFD()::sync))
+                .isInstanceOf(SyncFailedException.class);
+            channel.force(true);
+            other.getFD().sync();
+            sync(A);
+            TimeUnit.SECONDS.sleep(40);
+            assertThat(text(A)).isEqualTo("a=x1y2 ");
+          }
+        };
+    for (DiskModel model : List.of(EXT4, POSIX)) {
+      assertThat(states(model, retry)).containsExactlyInAnyOrder("a=12", "a=x12", "a=1y2");
+    }
+  }
+
+  @Test
+  void a_page_that_a_failed_sync_has_dropped_is_stored_after_another_write_to_it() {
+    assertThat(states(EXT4, appendAfterFailedSync("x"))).containsExactly("a=oldxy");
+    assertThat(states(EXT4, appendAfterFailedSync("x".repeat(BLOCK - 3))))
+        .containsExactly("a=old_y");
+  }
+
+  private static Update appendAfterFailedSync(String text) {
+    return () -> {
+      disk().failNextSync();
+      assertThat(catchIOException(() -> Files.writeString(A, text, APPEND, DSYNC))).isNotNull();
+      Files.writeString(A, "y", APPEND, DSYNC);
+    };
+  }
+
+  @Test
+  void a_slow_disk_delays_syncs_and_changes_until_it_is_fast_again() {
+    Object seen =
+        Scenarios.output(
+            1,
+            hosts -> {
+              SimulatedProcess process = hosts.add("n1").start(Command.idle("writer"));
+              var slow = new ArrayList<Boolean>();
+              for (int seconds : List.of(10, 0)) {
+                disk().setSlow(Duration.ofSeconds(seconds));
+                slow.add(process.call(() -> isSlow(() -> Files.writeString(A, "x"))));
+                slow.add(process.call(() -> isSlow(() -> sync(A))));
+                slow.add(disk().access(() -> isSlow(() -> sync(Files.writeString(A, "x")))));
+              }
+              return slow;
+            });
+    assertThat(seen).isEqualTo(List.of(true, true, false, false, false, false));
+  }
+
+  private static boolean isSlow(Update update) throws Exception {
+    long start = System.nanoTime();
+    for (int i = 0; i < 50; i++) {
+      update.run();
+    }
+    return System.nanoTime() - start > 1_000_000_000;
   }
 
   @Test

@@ -73,7 +73,9 @@ class DiskOracleTest {
 
     private final Map<Long, List<Map<String, Long>>> directories = new TreeMap<>();
 
-    /** The versions of the whole tree since any sync, of which ext4 must keep one. */
+    /**
+     * The versions of the whole tree since its last certain commit, of which ext4 must keep one.
+     */
     private final List<Map<Path, Long>> trees = new ArrayList<>();
 
     Oracle(Random random, DiskModel model) {
@@ -168,7 +170,7 @@ class DiskOracleTest {
                 System.arraycopy(bytes, 0, changed, position, bytes.length);
                 return changed;
               });
-      if (model == DiskModel.EXT4) {
+      if (model == DiskModel.EXT4_PREFIX) {
         files.remove(inode(path));
         trees.clear();
       }
@@ -180,7 +182,9 @@ class DiskOracleTest {
       }
       files.remove(inode(path));
       directories.remove(inode(path));
-      trees.clear();
+      if (model != DiskModel.EXT4 || Files.isDirectory(path)) {
+        trees.clear();
+      }
     }
 
     private void observe() throws IOException {
@@ -205,7 +209,9 @@ class DiskOracleTest {
     boolean checkSurvivors() throws IOException {
       Map<Path, Long> tree = tree();
       boolean hasLost = !tree.equals(trees.getLast());
-      check(model != DiskModel.EXT4 || trees.contains(tree), "the tree " + tree);
+      check(
+          model.ofFirstRelease() != DiskModel.EXT4_PREFIX || trees.contains(tree),
+          "the tree " + tree);
       for (var node : tree.entrySet()) {
         Path path = node.getKey();
         if (Files.isDirectory(path)) {

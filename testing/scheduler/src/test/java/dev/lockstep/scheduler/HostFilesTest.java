@@ -249,7 +249,7 @@ class HostFilesTest {
             });
     assertThat(((String) outcomes).lines())
         .containsExactly(
-            "[, a, b, c, d] [a, b, c, d]",
+            "[, a, b, d, c] [a, b, d, c]",
             "30",
             "10",
             "100",

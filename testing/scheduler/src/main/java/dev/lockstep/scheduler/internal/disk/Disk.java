@@ -8,7 +8,9 @@ import dev.lockstep.scheduler.internal.runtime.WaitQueue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ public final class Disk {
   private static final long MAX_SYNC_NANOS = 4_000_000;
   private static final long MAX_SLOW_SYNC_NANOS = 100_000_000;
   private static final int ONE_SLOW_SYNC_IN = 100;
+  private static final int ONE_SLOW_CHANGE_IN = 10;
   private static final int MAX_UNCOLLECTED_MAPPINGS = 100;
 
   /** The default of Linux's {@code vm.dirty_writeback_centisecs}. */
@@ -45,6 +48,10 @@ public final class Disk {
 
   private final SplittableRandom random;
   private final long startEpochNanos;
+  private final long hashSeed;
+  private long clockOffsetNanos;
+  private long maxDelayNanos;
+  private boolean failsNextSync;
   private boolean isFull;
   private boolean isScanning;
 
@@ -77,6 +84,7 @@ public final class Disk {
     this.host = host;
     random = Simulation.random("disk of " + host);
     randomDevice = Simulation.random("random device of " + host);
+    hashSeed = Simulation.random("listings of " + host).nextLong();
     startEpochNanos = (Hooks.currentTimeMillis() - Simulation.nowNanos() / 1_000_000) * 1_000_000;
     Hooks.leave();
     try {
@@ -110,10 +118,14 @@ public final class Disk {
     tree.programFolders.add(folder.normalize());
   }
 
-  /** Runs an action on the calling thread, which sees the host's files meanwhile. */
+  /**
+   * Runs an action on the calling thread, which sees the host's files meanwhile. A slow disk does
+   * not delay it.
+   */
   public <T extends @Nullable Object> T access(Callable<T> action) throws Exception {
     SimulatedGroup group = Simulation.newGroup(host);
     ProcessFiles files = attach(group);
+    files.isDelayed = false;
     SimulatedGroup own = Simulation.moveTo(group);
     try {
       return action.call();
@@ -176,6 +188,37 @@ public final class Disk {
       freePages = full ? 0 : TOTAL_PAGES / 2;
       Simulation.report(Event.Kind.FAULT, host, full ? "the disk is full" : "the disk has space");
     }
+  }
+
+  /**
+   * Makes each sync, and one change in ten, take up to the given time longer. Zero ends the fault,
+   * but not the waits that have begun.
+   */
+  public void setSlow(Duration max) {
+    if (max.toNanos() != maxDelayNanos) {
+      maxDelayNanos = max.toNanos();
+      String slow = "the disk is slow, by up to " + max.toMillis() + " ms";
+      Simulation.report(Event.Kind.FAULT, host, max.isZero() ? "the disk is fast again" : slow);
+    }
+  }
+
+  /**
+   * Makes the next sync that has bytes to write fail, as on Linux. Each open descriptor of the file
+   * reports the error once. Reads still show the bytes, but no later sync stores them unless their
+   * page is written again, so that a power failure loses them.
+   */
+  public void failNextSync() {
+    failsNextSync = true;
+  }
+
+  /** Takes back {@link #failNextSync} if no sync has failed yet. */
+  public void cancelSyncFailure() {
+    failsNextSync = false;
+  }
+
+  /** Shifts the times that files get from now on, as the host's clock is shifted. */
+  public void setClockOffset(long millis) {
+    clockOffsetNanos = millis * 1_000_000;
   }
 
   /** Stores all changes at once, as the command {@code sync} does. */
@@ -242,12 +285,58 @@ public final class Disk {
   }
 
   long epochNanos() {
-    return startEpochNanos + journal.nowNanos;
+    return startEpochNanos + clockOffsetNanos + journal.nowNanos;
   }
 
-  long drawSyncNanos() {
+  long drawSyncNanos(ProcessFiles caller) {
     boolean isSlow = random.nextInt(ONE_SLOW_SYNC_IN) == 0;
-    return random.nextLong(MIN_SYNC_NANOS, isSlow ? MAX_SLOW_SYNC_NANOS : MAX_SYNC_NANOS);
+    long nanos = random.nextLong(MIN_SYNC_NANOS, isSlow ? MAX_SLOW_SYNC_NANOS : MAX_SYNC_NANOS);
+    return isSlowFor(caller) ? nanos + random.nextLong(maxDelayNanos) : nanos;
+  }
+
+  private boolean isSlowFor(ProcessFiles caller) {
+    return maxDelayNanos > 0 && caller.isDelayed;
+  }
+
+  /** Follows each change. Most changes only reach the cache, so that a slow disk delays few. */
+  void onChange(ProcessFiles caller, String change) {
+    changes.count(change);
+    if (isSlowFor(caller) && random.nextInt(ONE_SLOW_CHANGE_IN) == 0) {
+      Simulation.stall(random.nextLong(maxDelayNanos));
+    }
+  }
+
+  /** Ends a sync that covers the changes up to the given one. */
+  void finishSync(Node node, long from, long to, boolean isDataOnly, long last) {
+    syncs.count("a sync of " + node.path);
+    boolean mayFail = failsNextSync;
+    outside(
+        () -> {
+          long covered = last;
+          if (mayFail && node instanceof RegularFile file) {
+            scan(file, from, to);
+            if (new DirtyPages(file, random).dropSome(from, to)) {
+              failsNextSync = false;
+              file.syncErrors++;
+              covered = journal.serial;
+            }
+          }
+          journal.sync(node, from, to, isDataOnly, covered);
+        });
+    if (mayFail && !failsNextSync) {
+      Simulation.report(Event.Kind.FAULT, host, "a sync of " + node.path + " fails");
+    }
+  }
+
+  /** Returns the names in a directory. Like ext4, it orders them by a hash with a random seed. */
+  List<String> list(FileTree.Place place) {
+    List<String> names = new ArrayList<>(tree.list(place));
+    if (!place.isShared() && !journal.model.sortsListings()) {
+      names.sort(
+          Comparator.comparingLong(
+              name -> new SplittableRandom(hashSeed + name.hashCode()).nextLong()));
+    }
+    return names;
   }
 
   /** Returns how many bytes of a write fit on the disk. */
@@ -268,14 +357,16 @@ public final class Disk {
 
   /** Accounts for a write that the real file has received. */
   void record(RegularFile file, Write write, long earliestNanos) {
-    long end = write.position + write.length;
+    long end = write.end();
     int pages = isFull ? file.pages.cardinality() : 0;
     if (write.isResize()) {
       file.size = end;
       file.pages.clear(RegularFile.pagesFor(end), Integer.MAX_VALUE);
     } else {
       file.size = Math.max(file.size, end);
-      file.pages.set((int) (write.position / RegularFile.PAGE_BYTES), RegularFile.pagesFor(end));
+      int first = (int) (write.position / RegularFile.PAGE_BYTES);
+      write.allocates = file.pages.nextClearBit(first) < RegularFile.pagesFor(end);
+      file.pages.set(first, RegularFile.pagesFor(end));
     }
     file.modifiedNanos = epochNanos();
     if (file.watcher == null) {

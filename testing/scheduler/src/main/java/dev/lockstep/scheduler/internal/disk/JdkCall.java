@@ -2,6 +2,8 @@ package dev.lockstep.scheduler.internal.disk;
 
 import dev.lockstep.scheduler.internal.runtime.SystemCalls;
 import java.io.IOException;
+import java.io.SyncFailedException;
+import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -61,6 +63,16 @@ final class JdkCall {
       throw JdkCall.<RuntimeException>unchecked((Throwable) constructor.newInstance(28));
     }
     return new IOException("No space left on device");
+  }
+
+  /** Throws the exception by which the JDK reports EIO to this kind of caller. */
+  RuntimeException inputOutputError() {
+    IOException error =
+        name.equals("sync")
+            ? new SyncFailedException("sync failed")
+            : new IOException("Input/output error");
+    boolean isMapping = method.startsWith("java/nio/MappedMemoryUtils");
+    throw JdkCall.<RuntimeException>unchecked(isMapping ? new UncheckedIOException(error) : error);
   }
 
   /** Calls exactly the given method, and no override. It may throw the JDK's own exceptions. */

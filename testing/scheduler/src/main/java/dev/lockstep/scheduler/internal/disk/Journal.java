@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes that a disk may not have stored yet, and the rules of the {@link DiskModel} for them.
  *
- * <p>Under ext4, changes of directories and truncations are committed in order, by any sync or
- * after five seconds. Each file keeps a prefix of its writes, which are stored after 30 seconds.
- * Under POSIX, a sync covers one file or one directory, and time stores nothing.
+ * <p>Under ext4, changes of directories and truncations are committed in order, by a sync that
+ * needs one of them or after five seconds. {@link DirtyPages} are stored in any order, within 30
+ * seconds. Under POSIX, a sync covers one file or one directory, and time stores nothing. The
+ * sources of the rules are in {@code docs/dev/disk-model.md}.
  */
 @SuppressWarnings("ReferenceEquality") // Nodes are compared by identity.
 final class Journal {
@@ -26,9 +27,9 @@ final class Journal {
   /** The change of one entry of a directory. Null stands for no entry. */
   record Edit(Node directory, String name, @Nullable Node old, @Nullable Node node) {}
 
-  /** An atomic change. Under ext4, the earlier writes to {@code flushed} are stored before it. */
+  /** An atomic change. Under ext4, its commit also stores what {@code onCommit} stores. */
   private record Metadata(
-      long serial, long nanos, String text, List<Edit> edits, @Nullable RegularFile flushed) {
+      long serial, long nanos, String text, List<Edit> edits, Runnable onCommit) {
     /**
      * Returns whether this change makes sense only after an earlier one. Without that order, a file
      * could vanish under both of its names, or a directory could come to contain itself.
@@ -60,29 +61,51 @@ final class Journal {
   long nowNanos;
 
   void add(RegularFile file, Write write, long earliestNanos) {
-    write.serial = ++serial;
-    write.nanos = nowNanos;
-    write.earliestNanos = earliestNanos;
-    file.unsynced.add(write);
-    if (write.isResize()) {
+    if (!file.droppedPages.isEmpty()) {
+      // A page that is dirty again is written as a whole.
+      long end = write.isResize() ? Long.MAX_VALUE : write.end();
+      for (Write page : file.takeDroppedPages(write.position, end, write.oldSize)) {
+        append(file, page, earliestNanos);
+      }
+    }
+    append(file, write, earliestNanos);
+    if (write.isResize() && model == DiskModel.EXT4) {
+      metadata.add(new Metadata(++serial, nowNanos, "", List.of(), write::store));
+    } else if (write.isResize()) {
       flushAtNextCommit(file);
     }
     writeBack(file);
   }
 
+  private void append(RegularFile file, Write write, long earliestNanos) {
+    write.serial = ++serial;
+    write.nanos = nowNanos;
+    write.earliestNanos = earliestNanos;
+    file.unsynced.add(write);
+  }
+
+  /** Adds a change of directories, before which ext4 stores the new blocks of {@code flushed}. */
   void add(String text, List<Edit> edits, @Nullable RegularFile flushed) {
-    metadata.add(new Metadata(++serial, nowNanos, text, edits, flushed));
+    long own = ++serial;
+    boolean flushes =
+        flushed != null
+            && (model == DiskModel.EXT4_PREFIX
+                || (model == DiskModel.EXT4
+                    && flushed.unsynced.stream().anyMatch(write -> write.allocates)));
+    Runnable flush =
+        flushed != null && flushes ? () -> store(flushed, 0, Long.MAX_VALUE, own) : () -> {};
+    metadata.add(new Metadata(own, nowNanos, text, edits, flush));
   }
 
   void flushAtNextCommit(RegularFile file) {
-    if (model == DiskModel.EXT4) {
+    if (model.hasJournal()) {
       add("", List.of(), file);
     }
   }
 
   /** Stores the changes that the kernel has written by now without being asked. */
   private void writeBack(RegularFile file) {
-    if (model == DiskModel.EXT4) {
+    if (model.hasJournal()) {
       while (!file.unsynced.isEmpty() && file.unsynced.peek().nanos < nowNanos - WRITE_BACK_NANOS) {
         file.unsynced.remove();
       }
@@ -95,17 +118,17 @@ final class Journal {
   /** Stores all metadata up to the given change. */
   void commit(long last) {
     while (!metadata.isEmpty() && metadata.peek().serial <= last) {
-      Metadata change = metadata.remove();
-      if (change.flushed != null && model == DiskModel.EXT4) {
-        store(change.flushed, 0, Long.MAX_VALUE, change.serial);
-      }
+      metadata.remove().onCommit.run();
     }
   }
 
-  private static void store(RegularFile file, long from, long to, long last) {
+  private void store(RegularFile file, long from, long to, long last) {
     for (Write write : file.unsynced) {
-      boolean overlaps = write.position < to && write.position + write.length > from;
-      if (write.serial <= last && (overlaps || write.isResize())) {
+      if (write.serial > last) {
+        break;
+      } else if (model == DiskModel.EXT4 && !write.isResize()) {
+        write.store(from, to);
+      } else if (write.isResize() || (write.position < to && write.end() > from)) {
         write.store();
       }
     }
@@ -114,9 +137,31 @@ final class Journal {
     }
   }
 
+  /**
+   * Returns whether ext4 commits its journal for the sync of a file, which it does only if the
+   * file's inode has changed. A sync of the data alone ignores the inode's times.
+   */
+  private boolean needsCommit(RegularFile file, boolean isDataOnly) {
+    for (Write write : file.unsynced) {
+      boolean changesLayout = write.allocates || write.isAppend() || write.isResize();
+      if ((changesLayout || !isDataOnly) && !write.isStored()) {
+        return true;
+      }
+    }
+    for (Metadata change : metadata) {
+      boolean isRenaming = change.edits.size() > 1;
+      if (!(isRenaming && isDataOnly) && change.edits.stream().anyMatch(e -> e.node == file)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Stores a directory, or a range of a file, as it was after the given change. */
-  void sync(Node node, long from, long to, long last) {
-    if (model == DiskModel.EXT4) {
+  void sync(Node node, long from, long to, boolean isDataOnly, long last) {
+    if (model == DiskModel.EXT4 && node instanceof RegularFile file
+        ? needsCommit(file, isDataOnly)
+        : model.hasJournal()) {
       commit(last);
     }
     if (node instanceof RegularFile file) {
@@ -142,7 +187,7 @@ final class Journal {
       throws IOException {
     files.forEach(this::writeBack);
     List<Metadata> lost =
-        model == DiskModel.EXT4 ? loseSuffixes(files, random) : loseAnything(files, random);
+        model.hasJournal() ? loseLastCommits(files, random) : loseAnything(files, random);
     metadata.clear();
     lost.removeIf(change -> change.edits.isEmpty());
     for (Metadata change : lost.reversed()) {
@@ -153,38 +198,45 @@ final class Journal {
       if (file.links > 0) {
         describeLostWrites(file, losses);
       }
+      for (Write page : file.takeDroppedPages(0, Long.MAX_VALUE, file.size)) {
+        losses.add(page.length + " bytes of " + file.path + ", which a failed sync has dropped");
+        file.unsynced.add(page);
+      }
       file.revert();
     }
     return !lost.isEmpty();
   }
 
-  private List<Metadata> loseSuffixes(List<RegularFile> files, SplittableRandom random) {
+  private List<Metadata> loseLastCommits(List<RegularFile> files, SplittableRandom random) {
     for (int kept = prefix(metadata.size(), random); kept > 0; kept--) {
       commit(metadata.element().serial);
     }
-    // A file grows only by a commit, which would have covered all earlier metadata.
-    long end = metadata.isEmpty() ? Long.MAX_VALUE : metadata.peek().serial;
+    long firstLost = metadata.isEmpty() ? Long.MAX_VALUE : metadata.peek().serial;
     for (RegularFile file : files) {
-      List<Write> writes =
-          file.unsynced.stream()
-              .takeWhile(write -> write.serial < end && !write.isResize())
-              .toList();
-      int kept = prefix(writes.size(), random);
-      writes.subList(0, kept).forEach(Write::store);
-      if (kept < writes.size() && random.nextBoolean()) {
-        // The kernel writes whole pages.
-        Write torn = writes.get(kept);
-        long cut = torn.position + random.nextInt(torn.length);
-        long first = torn.position / Write.SECTOR_BYTES;
-        long sectors = (cut - cut % RegularFile.PAGE_BYTES) / Write.SECTOR_BYTES - first;
-        torn.stored.set(0, (int) Math.max(0, sectors));
+      if (model == DiskModel.EXT4_PREFIX) {
+        storePrefix(file, firstLost, random);
+      } else if (!file.unsynced.isEmpty()) {
+        new DirtyPages(file, random).storeSome(firstLost);
       }
     }
     return new ArrayList<>(metadata);
   }
 
+  private static void storePrefix(RegularFile file, long firstLost, SplittableRandom random) {
+    List<Write> writes =
+        file.unsynced.stream()
+            .takeWhile(write -> write.serial < firstLost && !write.isResize())
+            .toList();
+    int kept = prefix(writes.size(), random);
+    writes.subList(0, kept).forEach(Write::store);
+    if (kept < writes.size() && random.nextBoolean()) {
+      Write torn = writes.get(kept);
+      torn.store(0, RegularFile.pageStart(torn.position + random.nextInt(torn.length)));
+    }
+  }
+
   /** Returns how many changes survive. Losing all of them is the most likely case. */
-  private static int prefix(int changes, SplittableRandom random) {
+  static int prefix(int changes, SplittableRandom random) {
     return changes == 0 || random.nextInt(3) == 0 ? 0 : random.nextInt(changes + 1);
   }
 
@@ -202,9 +254,14 @@ final class Journal {
         if (random.nextDouble() >= share) {
           write.store();
         } else if (share < 1 && random.nextBoolean()) {
-          write.isSizeStored = random.nextBoolean();
+          if (random.nextBoolean() && !write.isResize()) {
+            write.storeSize(write.end());
+          }
           for (int sector = 0; sector < write.sectors(); sector++) {
-            write.stored.set(sector, write.stored.get(sector) || random.nextBoolean());
+            if (!write.stored.get(sector) && random.nextBoolean()) {
+              write.stored.set(sector);
+              write.storeSize(write.position + write.offset(sector + 1));
+            }
           }
         }
       }
@@ -212,22 +269,21 @@ final class Journal {
     return lost;
   }
 
-  private static double lostShare(SplittableRandom random) {
+  static double lostShare(SplittableRandom random) {
     return random.nextInt(3) == 0 ? 1 : random.nextDouble();
   }
 
   private static void describeLostWrites(RegularFile file, List<String> losses) {
     List<Write> lost = new ArrayList<>();
+    long storedSize = file.storedSize();
     long bytes = 0;
     for (Write write : file.unsynced) {
       if (!write.isStored() && write.isResize()) {
         String text = "the resizing of " + file.path + " to " + write.position + " bytes";
         losses.add(text + " at " + seconds(write.nanos));
-      } else if (!write.isStored()) {
+      } else if (write.lostBytes(storedSize) > 0) {
         lost.add(write);
-        for (int sector = 0; sector < write.sectors(); sector++) {
-          bytes += write.stored.get(sector) ? 0 : write.offset(sector + 1) - write.offset(sector);
-        }
+        bytes += write.lostBytes(storedSize);
       }
     }
     if (!lost.isEmpty()) {

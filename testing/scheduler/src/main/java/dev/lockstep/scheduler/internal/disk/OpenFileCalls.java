@@ -93,7 +93,8 @@ final class OpenFileCalls {
         return null;
       }
       case "sync", "force" -> {
-        sync(disk, open.node, 0, Long.MAX_VALUE, call);
+        boolean isDataOnly = call.name.equals("force") && !(Boolean) call.arguments[1];
+        sync(open, 0, Long.MAX_VALUE, isDataOnly, call);
         return 0;
       }
       case "lock" -> {
@@ -108,8 +109,8 @@ final class OpenFileCalls {
         boolean writes = (open.flags & PathCalls.O_WRITE) != 0;
         if (open.node instanceof RegularFile file && (writes || call.name.equals("map"))) {
           return switch (call.name) {
-            case "setLength" -> resize(disk, file, call.number(0), call);
-            case "truncate" -> resize(disk, file, call.number(1), call);
+            case "setLength" -> resize(open.process, file, call.number(0), call);
+            case "truncate" -> resize(open.process, file, call.number(1), call);
             case "map" -> map(open, file, call);
             default -> write(open, file, descriptor, call);
           };
@@ -146,17 +147,17 @@ final class OpenFileCalls {
     return INTERRUPTED;
   }
 
-  static @Nullable Object resize(Disk disk, RegularFile file, long size, JdkCall call)
+  static @Nullable Object resize(ProcessFiles process, RegularFile file, long size, JdkCall call)
       throws IOException {
     long oldSize = file.size;
     if (size < 0 || size == oldSize) {
       return call.proceed();
     }
-    disk.scan(file, size, oldSize);
-    var write = new Write(size, 0, file.read(size, oldSize), oldSize);
+    process.disk.scan(file, size, oldSize);
+    var write = new Write(size, 0, file.readTail(Math.min(size, oldSize)), oldSize);
     Object result = call.proceed();
     file.isReplacedByTruncation |= size == 0;
-    record(disk, file, write, oldSize, call);
+    record(process, file, write, oldSize, call);
     return result;
   }
 
@@ -182,9 +183,11 @@ final class OpenFileCalls {
     Object result = call.proceed();
     int written = Math.toIntExact(result instanceof Number count ? count.longValue() : room);
     if (written > 0) {
-      record(disk, file, new Write(position, written, old, oldSize), position + written, call);
+      record(
+          open.process, file, new Write(position, written, old, oldSize), position + written, call);
       if ((open.flags & PathCalls.O_DSYNC) != 0) {
-        sync(disk, file, position, position + written, call);
+        boolean isDataOnly = (open.flags & PathCalls.O_SYNC) != PathCalls.O_SYNC;
+        sync(open, position, position + written, isDataOnly, call);
       }
     }
     // A channel reports a short write, and a stream tries to write the rest.
@@ -249,15 +252,16 @@ final class OpenFileCalls {
     return (Long) Objects.requireNonNull(JdkCall.invoke(method, receiver, arguments));
   }
 
-  private static void record(Disk disk, RegularFile file, Write write, long end, JdkCall call)
+  private static void record(
+      ProcessFiles process, RegularFile file, Write write, long end, JdkCall call)
       throws IOException {
-    disk.record(file, write, call.nanos);
+    process.disk.record(file, write, call.nanos);
     // The next scan must not take this change for one through a mapping.
     file.scan(write.position, end);
     Consumer<byte[]> watcher = file.watcher;
     if (watcher == null) {
       String change = (write.isResize() ? "the resizing of " : "a write to ") + file.path;
-      call.afterwards.add(() -> disk.changes.count(change));
+      call.afterwards.add(() -> process.disk.onChange(process, change));
     } else if (!write.isResize()) {
       byte[] bytes = file.read(write.position, end);
       call.afterwards.add(() -> watcher.accept(bytes));
@@ -273,7 +277,7 @@ final class OpenFileCalls {
     open.process.mappings.subMap(address, address + call.number(3)).clear();
     if (call.number(1) == MAP_READ_WRITE) {
       Disk disk = open.process.disk;
-      open.process.mappings.put(address, new Mapping(disk, file, call.number(2), call.number(3)));
+      open.process.mappings.put(address, new Mapping(open, call.number(2), call.number(3)));
       call.afterwards.add(disk::startScanning);
       long known = file.mappedEnd;
       file.scanNanos = known == 0 ? call.nanos : file.scanNanos;
@@ -293,30 +297,34 @@ final class OpenFileCalls {
     }
     Mapping mapping = entry.getValue();
     long from = mapping.position() + address - entry.getKey();
-    mapping.disk().journal.nowNanos = call.nanos;
-    sync(mapping.disk(), mapping.file(), from, from + call.number(4), call);
+    process.disk.journal.nowNanos = call.nanos;
+    sync(mapping.open(), from, from + call.number(4), /* isDataOnly= */ true, call);
     return null;
   }
 
   /** Covers the changes before the call, and takes time in which the host may fail. */
-  private static void sync(Disk disk, Node node, long start, long end, JdkCall call)
+  private static void sync(OpenFile open, long start, long end, boolean isDataOnly, JdkCall call)
       throws IOException {
-    boolean coversFile = disk.journal.model == DiskModel.EXT4;
-    long from = coversFile ? 0 : start;
-    long to = coversFile ? Long.MAX_VALUE : end;
-    if (node instanceof RegularFile file) {
+    Disk disk = open.process.disk;
+    boolean coversFile = end == Long.MAX_VALUE || disk.journal.model == DiskModel.EXT4_PREFIX;
+    int unit = disk.journal.model == DiskModel.EXT4 ? RegularFile.PAGE_BYTES : 1;
+    long from = coversFile ? 0 : start - start % unit;
+    long to = coversFile ? Long.MAX_VALUE : Math.ceilDiv(end, unit) * unit;
+    if (open.node instanceof RegularFile file) {
       if (file.watcher != null) {
         return;
       }
       disk.scan(file, from, to);
     }
     long last = disk.journal.serial;
-    long nanos = disk.drawSyncNanos();
+    long nanos = disk.drawSyncNanos(open.process);
     call.afterwards.add(
         () -> {
           Simulation.stall(nanos);
-          disk.syncs.count("a sync of " + node.path);
-          disk.outside(() -> disk.journal.sync(node, from, to, last));
+          disk.finishSync(open.node, from, to, isDataOnly, last);
+          if (open.takeSyncError()) {
+            throw call.inputOutputError();
+          }
         });
   }
 }

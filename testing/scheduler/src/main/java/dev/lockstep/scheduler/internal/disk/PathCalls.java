@@ -26,14 +26,15 @@ final class PathCalls {
   static final int O_WRITE = 3;
   static final int O_APPEND = 0x400;
   static final int O_DSYNC = 0x1000;
+  static final int O_SYNC = 0x101000;
   private static final int O_CREAT = 0x40;
   private static final int O_EXCL = 0x80;
   private static final int O_TRUNC = 0x200;
-  private static final int O_SYNC = 0x101000;
 
   // These are the modes of RandomAccessFile.open.
   private static final int MODE_WRITE = 2;
-  private static final int MODE_SYNC = 4 | 8;
+  private static final int MODE_SYNC = 4;
+  private static final int MODE_DSYNC = 8;
 
   /** The number of bytes that can be read after an opening of {@code /dev/urandom}. */
   private static final int RANDOM_BYTES = 1 << 20;
@@ -103,9 +104,9 @@ final class PathCalls {
     Object result = call.proceed();
     Node node = place.node();
     if (call.name.equals("opendir")) {
-      process.listings.put((Long) result, disk.tree.list(place).iterator());
+      process.listings.put((Long) result, disk.list(place).iterator());
     } else if (call.name.equals("list") && result != null) {
-      return disk.tree.list(place).toArray(new String[0]);
+      return disk.list(place).toArray(new String[0]);
     } else if (call.name.equals("canonicalize") && !place.isShared()) {
       return place.path().toString();
     } else if (node != null) {
@@ -185,10 +186,9 @@ final class PathCalls {
       call.arguments[1] = flags & ~O_SYNC;
       return flags;
     }
-    call.arguments[1] = flags & ~MODE_SYNC;
-    return (flags & MODE_WRITE) == 0
-        ? 0
-        : O_WRITE | O_CREAT | ((flags & MODE_SYNC) == 0 ? 0 : O_DSYNC);
+    call.arguments[1] = flags & ~(MODE_SYNC | MODE_DSYNC);
+    int sync = (flags & MODE_SYNC) != 0 ? O_SYNC : (flags & MODE_DSYNC) != 0 ? O_DSYNC : 0;
+    return (flags & MODE_WRITE) == 0 ? 0 : O_WRITE | O_CREAT | sync;
   }
 
   private @Nullable Object open() throws IOException, ReflectiveOperationException {
@@ -209,7 +209,7 @@ final class PathCalls {
     try {
       result =
           place.node() instanceof RegularFile file && mayWrite && (flags & O_TRUNC) != 0
-              ? OpenFileCalls.resize(disk, file, 0, call)
+              ? OpenFileCalls.resize(process, file, 0, call)
               : call.proceed();
     } catch (FileNotFoundException e) {
       String message = String.valueOf(e.getMessage());
@@ -312,6 +312,6 @@ final class PathCalls {
     }
     String change = text + " " + place.path();
     disk.journal.add(change, edits, flushed);
-    call.afterwards.add(() -> disk.changes.count(change));
+    call.afterwards.add(() -> disk.onChange(process, change));
   }
 }

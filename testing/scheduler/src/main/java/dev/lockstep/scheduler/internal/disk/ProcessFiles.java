@@ -25,17 +25,26 @@ public final class ProcessFiles {
     final Node node;
     final int flags;
     @Nullable FileDescriptor object;
+    private int seenSyncErrors;
 
     OpenFile(ProcessFiles process, Node node, int flags) {
       this.process = process;
       this.node = node;
       this.flags = flags;
+      takeSyncError();
+    }
+
+    /** Returns whether a sync of the file has failed since the opening or the last call. */
+    boolean takeSyncError() {
+      int seen = seenSyncErrors;
+      seenSyncErrors = node instanceof RegularFile file ? file.syncErrors : 0;
+      return seen != seenSyncErrors;
     }
   }
 
   record Lock(Node node, long from, long to, boolean isShared) {}
 
-  record Mapping(Disk disk, RegularFile file, long position, long length) {}
+  record Mapping(OpenFile open, long position, long length) {}
 
   final Disk disk;
   final List<Lock> locks = new ArrayList<>();
@@ -49,6 +58,9 @@ public final class ProcessFiles {
 
   final OutputBuffers buffers = new OutputBuffers();
   final List<Path> deletedOnExit = new ArrayList<>();
+
+  /** Whether a slow disk delays the calls. */
+  boolean isDelayed = true;
 
   ProcessFiles(Disk disk) {
     this.disk = disk;

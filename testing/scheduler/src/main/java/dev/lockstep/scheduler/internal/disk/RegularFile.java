@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,12 @@ final class RegularFile extends Node {
 
   /** The pages that take up space. The others are holes. */
   final BitSet pages = new BitSet();
+
+  /** The bytes on the disk of each page that a failed sync has left clean, by its position. */
+  final TreeMap<Long, byte[]> droppedPages = new TreeMap<>();
+
+  /** The number of syncs that have failed. */
+  int syncErrors;
 
   long size;
   boolean isReplacedByTruncation;
@@ -75,6 +82,18 @@ final class RegularFile extends Node {
     return bytes;
   }
 
+  /** Returns the bytes from a position to the end, except for holes, which may be huge. */
+  List<Write.Extent> readTail(long from) throws IOException {
+    List<Write.Extent> extents = new ArrayList<>();
+    for (int page = pages.nextSetBit((int) (from / PAGE_BYTES)); page >= 0; ) {
+      int end = Math.min(pages.nextClearBit(page), page + SCAN_BYTES / PAGE_BYTES);
+      long start = Math.max(from, (long) page * PAGE_BYTES);
+      extents.add(new Write.Extent(start, read(start, (long) end * PAGE_BYTES)));
+      page = pages.nextSetBit(end);
+    }
+    return extents;
+  }
+
   void resize(long newSize) throws IOException {
     handle().setLength(newSize);
     size = newSize;
@@ -92,6 +111,33 @@ final class RegularFile extends Node {
   /** Returns the number of pages that the given number of bytes need. */
   static int pagesFor(long bytes) {
     return Math.toIntExact(Math.ceilDiv(bytes, PAGE_BYTES));
+  }
+
+  static long pageStart(long position) {
+    return position - position % PAGE_BYTES;
+  }
+
+  /** Turns the dropped pages in a range into writes again, for a file of the given size. */
+  List<Write> takeDroppedPages(long from, long to, long fileSize) {
+    List<Write> writes = new ArrayList<>();
+    Map<Long, byte[]> taken = droppedPages.subMap(pageStart(from), to);
+    taken.forEach(
+        (page, old) -> {
+          int length = (int) Math.min(PAGE_BYTES, fileSize - page);
+          writes.add(new Write(page, length, Arrays.copyOf(old, length), fileSize));
+        });
+    taken.clear();
+    return writes;
+  }
+
+  /** Returns the size that the file has on the disk. */
+  long storedSize() {
+    long stored = unsynced.isEmpty() ? size : unsynced.element().oldSize;
+    for (Write write : unsynced) {
+      boolean isSet = write.isResize() && write.isStored();
+      stored = isSet ? write.position : Math.max(stored, write.storedSize);
+    }
+    return stored;
   }
 
   /** Returns the changes of the mapped pages in a range since their last scan. */
@@ -120,21 +166,26 @@ final class RegularFile extends Node {
 
   /** Undoes the unsynced writes, and then repeats those parts of them that the disk has stored. */
   void revert() throws IOException {
+    long storedSize = storedSize();
     var written = new ArrayDeque<byte[]>();
     for (Write write : unsynced.reversed()) {
       written.push(read(write.position, write.position + write.length));
       resize(write.oldSize);
-      write(write.position, write.oldBytes, 0, write.oldBytes.length);
+      for (Write.Extent old : write.old) {
+        write(old.position(), old.bytes(), 0, old.bytes().length);
+      }
     }
     for (Write write : unsynced) {
       byte[] bytes = written.pop();
-      long end = write.position + write.length;
-      if (write.isResize() ? write.isStored() : write.isSizeStored && end > size) {
-        resize(end);
+      if (write.isResize() && write.isStored()) {
+        resize(write.position);
       }
       for (int sector : write.stored.stream().toArray()) {
         write(write.position, bytes, write.offset(sector), write.offset(sector + 1));
       }
+    }
+    if (size != storedSize) {
+      resize(storedSize);
     }
     unsynced.clear();
     knownPages.clear();
