@@ -277,11 +277,10 @@ public final class ProcessRewriter implements ClassFileTransformer {
     Type result = Type.getReturnType(method.desc);
     InsnList body;
     if (type.name.equals("sun/misc/Signal")) {
-      // A simulated process gets no signal, and a real handler would outlive it.
-      body =
-          list(
-              new FieldInsnNode(
-                  Opcodes.GETSTATIC, result.getInternalName(), "SIG_DFL", result.getDescriptor()));
+      // The hook cannot name these types without a warning of javac.
+      body = arguments(method);
+      body.add(call(method.name, "(Ljava/lang/Object;Ljava/lang/Object;)Ljava/lang/Object;"));
+      body.add(new TypeInsnNode(Opcodes.CHECKCAST, result.getInternalName()));
     } else {
       body = arguments(method);
       body.add(call(method.name, method.desc));
@@ -327,6 +326,11 @@ public final class ProcessRewriter implements ClassFileTransformer {
           && call.owner.equals("java/lang/StackTraceElement")
           && call.name.equals("of")) {
         code.insert(at, call("trim", "(" + STACK + ")" + STACK));
+        if (method.name.equals("getOurStackTrace")) {
+          code.insert(
+              at,
+              list(new VarInsnNode(Opcodes.ALOAD, 0), call("readStack", "(Ljava/lang/Throwable;)V")));
+        }
       } else if (at instanceof MethodInsnNode call
           && (call.name.equals("getDeclaredMethods0")
               || call.name.equals("getDeclaredConstructors0"))) {

@@ -23,6 +23,8 @@ public final class Host {
   /** The processes that have not ended. */
   final List<SimulatedProcess> processes = new ArrayList<>();
 
+  long clockOffsetMillis;
+
   private final String name;
   private final InetAddress address;
   private final NetworkHost network;
@@ -61,6 +63,12 @@ public final class Host {
 
   public Disk disk() {
     return disk;
+  }
+
+  /** Makes the wall clock jump, so that it is ahead of the true time by the given amount. */
+  public void setClockOffset(long millis) {
+    clockOffsetMillis = millis;
+    processes.forEach(process -> process.group().setClockOffset(millis));
   }
 
   /** Starts a process, and turns the power on if it is off. */

@@ -169,6 +169,25 @@ public final class ProcessHooks {
     }
   }
 
+  /** Follows the first reading of an exception's stack, which is how a logger prints it. */
+  public static void readStack(Throwable thrown) {
+    SimulatedProcess process = SimulatedProcess.current();
+    // Loggers and Thread.getStackTrace create these two classes only to find their callers.
+    if (process != null
+        && thrown.getClass() != Throwable.class
+        && thrown.getClass() != Exception.class) {
+      process.lastLogged = new SimulatedProcess.Thrown(thrown, Simulation.nowNanos());
+    }
+  }
+
+  /** Replaces {@code sun.misc.Signal.handle}, because a real handler would outlive the process. */
+  public static Object handle(Object signal, Object handler) throws ReflectiveOperationException {
+    SimulatedProcess process = SimulatedProcess.current();
+    return process != null && signal.toString().equals("SIGTERM")
+        ? process.termHandler.replace(handler)
+        : TermHandler.constant("SIG_DFL");
+  }
+
   public static long pid() {
     SimulatedProcess process = SimulatedProcess.current();
     return process == null ? 1 : process.pid;

@@ -1,5 +1,6 @@
 package dev.lockstep.scheduler.internal.host;
 
+import java.util.Optional;
 import dev.lockstep.scheduler.internal.disk.ProcessFiles;
 import dev.lockstep.scheduler.internal.network.SocketTable;
 import dev.lockstep.scheduler.internal.run.Event;
@@ -28,7 +29,9 @@ public final class SimulatedProcess {
   final ClassLoader loader;
   final long startNanos = Simulation.nowNanos();
   final JdkFields fields = new JdkFields(this);
+  final TermHandler termHandler = new TermHandler(this);
   boolean hasLoadedLibrary;
+  @Nullable Thrown lastLogged;
   private final Set<String> nativeCode = new HashSet<>();
   private final SimulatedGroup group;
   private final SocketTable sockets;
@@ -38,7 +41,11 @@ public final class SimulatedProcess {
   private boolean paused;
   private boolean shuttingDown;
   private boolean mainFailed;
-  private @Nullable Throwable lastUncaught;
+  private @Nullable Thrown lastUncaught;
+  private @Nullable Runnable onTermination;
+
+  /** An exception, with the time of the run at which it has ended a thread or was logged. */
+  public record Thrown(Throwable exception, long nanos) {}
 
   /** Tells a caller that the process ended before its call returned. */
   public static final class EndedException extends Exception {
@@ -54,6 +61,7 @@ public final class SimulatedProcess {
     loader = host.hosts.loaders.lendTo(this);
     group = Simulation.newProcessGroup(host.name(), loader, this::endAfterLastThread);
     group.attach(SimulatedProcess.class, this);
+    group.setClockOffset(host.clockOffsetMillis);
     sockets = host.network().newProcess();
     group.attach(SocketTable.class, sockets);
     files = host.disk().attach(group);
@@ -83,8 +91,8 @@ public final class SimulatedProcess {
 
   @SuppressWarnings("ReferenceEquality") // The groups of a thread pass one exception on.
   void reportUncaught(Thread thread, Throwable thrown) {
-    if (thrown != lastUncaught) {
-      lastUncaught = thrown;
+    if (lastUncaught == null || thrown != lastUncaught.exception()) {
+      lastUncaught = new Thrown(thrown, Simulation.nowNanos());
       host.report(Event.Kind.EXCEPTION, thread.getName() + " threw " + thrown);
       if (Thread.getDefaultUncaughtExceptionHandler() == null
           && thread.getUncaughtExceptionHandler() instanceof ThreadGroup) {
@@ -133,6 +141,16 @@ public final class SimulatedProcess {
 
   public boolean isPaused() {
     return paused && isAlive();
+  }
+
+  /** Returns the last exception that has ended a thread of the process. */
+  public Optional<Thrown> lastUncaught() {
+    return Optional.ofNullable(lastUncaught);
+  }
+
+  /** Returns the last exception whose stack the process has read, usually in order to log it. */
+  public Optional<Thrown> lastLogged() {
+    return Optional.ofNullable(lastLogged);
   }
 
   /** Waits until the process has ended, and returns its exit status. */
@@ -211,6 +229,18 @@ public final class SimulatedProcess {
     end(Event.Kind.FAULT, "the process is killed", KILLED);
   }
 
+  /**
+   * Sends SIGTERM, and does not wait. If the process then exits, that is reported as a fault, and
+   * {@code onExit} runs just before. It must not block.
+   */
+  public void terminate(Runnable onExit) {
+    if (isAlive()) {
+      onTermination = onExit;
+      host.report(Event.Kind.FAULT, "the process gets SIGTERM");
+      group.start(newThread("SIGTERM handler", true, termHandler::run));
+    }
+  }
+
   /** Kills this process if it is alive, and starts a new one with the same command. */
   public SimulatedProcess restart() {
     kill();
@@ -262,7 +292,12 @@ public final class SimulatedProcess {
   }
 
   void halt(int status) {
-    end(Event.Kind.EXIT, "the process exits with status " + status, status);
+    if (onTermination != null) {
+      fields.flushOutput();
+      onTermination.run();
+    }
+    Event.Kind kind = onTermination == null ? Event.Kind.EXIT : Event.Kind.FAULT;
+    end(kind, "the process exits with status " + status, status);
   }
 
   private void end(Event.Kind kind, String text, int status) {

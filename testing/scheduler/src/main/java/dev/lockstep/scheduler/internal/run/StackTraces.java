@@ -74,6 +74,19 @@ public final class StackTraces {
     return String.join("\n  caused by ", parts);
   }
 
+  /**
+   * Returns the class of an exception's first cause, and the program's method and line that threw
+   * it, as in {@code java.io.EOFException:com.acme.Log.open:41}.
+   */
+  public static String origin(Throwable thrown) {
+    Throwable cause = UnreadException.chain(thrown).getLast();
+    return Stream.of(cause.getStackTrace())
+        .filter(frame -> !isIn(TOOLS, frame) && !isIn(JDK, frame))
+        .limit(1)
+        .map(at -> ":" + at.getClassName() + "." + at.getMethodName() + ":" + at.getLineNumber())
+        .collect(Collectors.joining("", cause.getClass().getName(), ""));
+  }
+
   /** Returns the stack of the calling thread. */
   public static String current() {
     return format(new Throwable().getStackTrace());

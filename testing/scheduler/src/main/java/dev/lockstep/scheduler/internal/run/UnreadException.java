@@ -36,9 +36,10 @@ public record UnreadException(
    * The facts about an exception that outlast its run.
    *
    * @param type the name of the exception's class
+   * @param origin the result of {@link StackTraces#origin}
    * @param text one line that is the same for all such exceptions, followed by the stack
    */
-  public record Summary(String type, Victim victim, boolean isAssertion, long nanos, String text)
+  public record Summary(String type, String origin, Victim victim, boolean isAssertion, long nanos, String text)
       implements Serializable {
     /** Returns whether two exceptions of the same class have ended the same kind of thing. */
     public boolean isLike(Summary other) {
@@ -90,6 +91,7 @@ public record UnreadException(
     String type = thrown.getClass().getName();
     return new Summary(
         type,
+        StackTraces.origin(thrown),
         victim,
         isAssertion(),
         nanos,

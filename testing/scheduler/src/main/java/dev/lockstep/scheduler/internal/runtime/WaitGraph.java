@@ -1,5 +1,6 @@
 package dev.lockstep.scheduler.internal.runtime;
 
+import java.util.Comparator;
 import dev.lockstep.scheduler.internal.jdk.JdkAccess;
 import dev.lockstep.scheduler.internal.run.RunResult.Ending;
 import dev.lockstep.scheduler.internal.run.StackTraces;
@@ -77,6 +78,18 @@ final class WaitGraph {
         .limit(MAX_SHOWN_THREADS)
         .map(this::describe)
         .collect(Collectors.joining());
+  }
+
+  /** Describes the threads of a group, beginning with those that wait for a lock or hold it. */
+  List<String> describeThreads(SimulatedGroup group) {
+    List<@Nullable Thread> owners = live.stream().map(WaitGraph::lockOwner).toList();
+    return live.stream()
+        .filter(thread -> thread.group == group && !JdkAccess.awaitsTask(thread.stack()))
+        .sorted(
+            Comparator.comparing(
+                thread -> lockOwner(thread) == null && !owners.contains(thread.thread)))
+        .map(this::describe)
+        .toList();
   }
 
   String describe(SimulatedThread thread) {
