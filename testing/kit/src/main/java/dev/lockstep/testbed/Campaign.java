@@ -24,8 +24,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Repeats runs until one is violated or the time is over, and then shrinks and reports. */
 final class Campaign {
@@ -83,7 +85,10 @@ final class Campaign {
 
   private final Set<String> nativeCode = new TreeSet<>();
   private int runsWithExits;
-  private boolean hasViolation;
+  private final Symptoms symptoms;
+
+  /** The traced nodes that have logged no event in any run, or null before the first run. */
+  private @Nullable Map<String, LogGaps.Silence> silences;
 
   private final long startNanos = System.nanoTime();
 
@@ -91,6 +96,7 @@ final class Campaign {
     hasVirtualTime = settings.hasVirtualTime;
     hasHosts = settings.hosts != null;
     strictness = settings.strictness;
+    symptoms = new Symptoms(settings.knownSymptoms);
     this.runner = runner;
     this.plan = plan;
     this.judge = judge;
@@ -102,20 +108,26 @@ final class Campaign {
       Files.writeString(
           plan.output().resolve(TABLE),
           "seed,verdict,checksum,millis,processorMillis"
-              + (hasHosts ? ",simulatedMillis,reason\n" : "\n"));
+              + (hasHosts ? ",simulatedMillis,reason" : "")
+              + ",symptoms\n");
     }
     CheckedRun worst = next(0);
-    int brokenRuns = worst.isBroken() ? 1 : 0;
+    int brokenRuns = worst.isBroken() && !symptoms.isKnown(worst) ? 1 : 0;
     int runs = 1;
     Duration needed =
         plan.schedule().isPresent() || hasVirtualTime ? Duration.ZERO : MIN_RUN_LENGTH;
     while (runs < plan.runs()
-        && (plan.isSurvey()
-            || (worst.verdict() != Verdict.VIOLATED && brokenRuns < MAX_BROKEN_RUNS))
+        && (plan.isSurvey() || (!isNewViolation(worst) && brokenRuns < MAX_BROKEN_RUNS))
         && timeLeft().compareTo(needed) > 0) {
       CheckedRun latest = next(runs++);
+      if (symptoms.isKnown(latest)) {
+        brokenRuns = 0;
+        continue;
+      }
       brokenRuns = latest.isBroken() ? brokenRuns + 1 : 0;
-      if (worst.verdict() == Verdict.HOLDS) {
+      if (symptoms.isKnown(worst)) {
+        worst = latest;
+      } else if (worst.verdict() == Verdict.HOLDS) {
         Folders.delete(worst.folder());
         worst = latest;
       } else if (latest.verdict() == Verdict.HOLDS) {
@@ -126,23 +138,52 @@ final class Campaign {
         worst = latest;
       }
     }
-    return report(worst, runs);
+    return report(symptoms.isKnown(worst) ? confirmed(worst) : withSearchDoubts(worst), runs);
+  }
+
+  private boolean isNewViolation(CheckedRun run) {
+    return run.verdict() == Verdict.VIOLATED && !symptoms.isKnown(run);
+  }
+
+  /**
+   * Adds the problems and warnings that only the whole search shows to the run that is reported.
+   */
+  private CheckedRun withSearchDoubts(CheckedRun run) throws IOException {
+    List<Diagnostic> problems = new ArrayList<>(run.recording().problems());
+    List<Diagnostic> added = new ArrayList<>(symptoms.warning().stream().toList());
+    if (silences != null && run.verdict() != Verdict.VIOLATED) {
+      silences
+          .values()
+          .forEach(one -> (one.isPlausible() ? added : problems).add(one.diagnostic()));
+    }
+    return save(run.with(problems, added));
+  }
+
+  private void noteSilences(Map<String, LogGaps.Silence> latest) {
+    silences = silences == null ? new TreeMap<>(latest) : silences;
+    silences.keySet().retainAll(latest.keySet());
+    silences.replaceAll((node, old) -> old.isPlausible() ? old : latest.getOrDefault(node, old));
   }
 
   private CheckedRun next(int index) throws IOException, InterruptedException {
     CheckedRun found = plan.schedule().isPresent() ? nextScheduled(index) : nextRandom(index);
-    // Only the first violation is reported, and a confirmation on hosts starts a JVM.
-    boolean isUnconfirmed = hasHosts && hasViolation && found.verdict() == Verdict.VIOLATED;
+    boolean isKnown = symptoms.isKnown(found);
+    boolean isRepeat = found.verdict() == Verdict.VIOLATED && !symptoms.isFirst(found);
+    // A confirmation on hosts starts a JVM, so each symptom gets only one.
+    boolean isUnconfirmed = isKnown || (hasHosts && isRepeat);
     CheckedRun run = isUnconfirmed ? found : confirmed(found);
-    hasViolation |= run.verdict() == Verdict.VIOLATED;
+    symptoms.add(run);
     HostResults hosts = run.recording().hosts();
+    if (run.recording().hasLogs() && !run.recording().isBroken()) {
+      noteSilences(hosts.gaps().silences());
+    }
     nativeCode.addAll(hosts.nativeCode());
     runsWithExits += hosts.hasExits() ? 1 : 0;
     if (plan.isSurvey()) {
       String row =
           found.recording().played().seed()
               + ","
-              + (isUnconfirmed ? "unconfirmed" : CheckedRun.word(run.verdict()))
+              + (isKnown ? "known" : isUnconfirmed ? "unconfirmed" : CheckedRun.word(run.verdict()))
               + ","
               + RunLogs.checksum(found.folder())
               + ","
@@ -150,8 +191,12 @@ final class Campaign {
               + ","
               + (processorMillis() + runner.endedProcessorMillis())
               + (hasHosts ? "," + hosts.millis() + "," + run.reason().replaceAll("[,\"]", "") : "")
+              + ","
+              + String.join(" ", run.symptoms()).replaceAll("[,\"]", "")
               + "\n";
       Files.writeString(plan.output().resolve(TABLE), row, StandardOpenOption.APPEND);
+    } else if (isKnown && isRepeat) {
+      Folders.delete(run.folder());
     }
     return run;
   }
@@ -277,12 +322,21 @@ final class Campaign {
                 ? judge.history(folder, recording.hosts().calls())
                 : Optional.empty(),
             violatingException(recording, folder),
+            List.of(),
             strictness);
-    Files.writeString(folder.resolve("report.txt"), run.text());
+    return save(run);
+  }
+
+  /** Writes the report of a run to its folder. */
+  private CheckedRun save(CheckedRun run) throws IOException {
+    Files.writeString(run.folder().resolve("report.txt"), run.text());
     if (hasHosts && run.verdict() != Verdict.HOLDS) {
-      Timeline.writePage(folder, plan.name() + ": " + CheckedRun.word(run.verdict()), run.text());
+      String title = plan.name() + ": " + CheckedRun.word(run.verdict());
+      Timeline.writePage(run.folder(), title, run.text(), run.marks());
     }
-    run.warnings().forEach(warning -> warnings.putIfAbsent(warning.code(), warning));
+    if (!symptoms.isKnown(run)) {
+      run.warnings().forEach(warning -> warnings.putIfAbsent(warning.code(), warning));
+    }
     return run;
   }
 
@@ -328,7 +382,10 @@ final class Campaign {
             Locale.ROOT,
             "%s: %s (%d %s, %s, %.1f s)%s\n",
             plan.name(),
-            CheckedRun.word(run.verdict()),
+            CheckedRun.word(run.verdict())
+                + (run.verdict() == Verdict.HOLDS && symptoms.warning().isPresent()
+                    ? " only apart from known violations"
+                    : ""),
             runs,
             (runs == 1 ? "run" : "runs") + (hasVirtualTime ? " in virtual time" : ""),
             seeds,
@@ -344,6 +401,7 @@ final class Campaign {
     warnings
         .values()
         .forEach(warning -> text.append("warning: in another run, " + warning.tagged() + "\n"));
+    text.append(runs > 1 ? symptoms.table() : "");
     if (!nativeCode.isEmpty()) {
       text.append("native code, which is not simulated: " + String.join(", ", nativeCode) + "\n");
     }
@@ -375,6 +433,9 @@ final class Campaign {
         schedule = shrunk.get().folder().resolve(CheckedRun.SCHEDULE);
         text.append("shrunk to: ").append(lines(shrunk.get().recording().played().steps()));
         text.append('\n');
+        if (!shrunk.get().symptoms().equals(run.symptoms())) {
+          text.append("  its symptoms: " + String.join(", ", shrunk.get().symptoms()) + "\n");
+        }
       }
     }
     if (run.verdict() != Verdict.HOLDS) {
@@ -383,7 +444,7 @@ final class Campaign {
         text.append("time line: " + schedule.resolveSibling(Timeline.PAGE) + "\n");
       }
       text.append("to run it again:");
-      for (String key : List.of("diskModel", "without")) {
+      for (String key : List.of("diskModel", "with", "without", "known")) {
         TestBed.property(key).ifPresent(value -> text.append(option + key + "=" + value));
       }
       text.append(hasVirtualTime && !hasHosts ? option + "virtualTime=true" : "");
@@ -405,7 +466,8 @@ final class Campaign {
         schedule,
         title + text.toString().indent(2),
         Diagnostic.codes(all),
-        run.reasonCode().map(ResultCode::word));
+        run.reasonCode().map(ResultCode::word),
+        symptoms.counts());
   }
 
   /** Describes which of the enabled patterns no run has played. */
@@ -433,7 +495,9 @@ final class Campaign {
           CheckedRun run =
               replay(new Schedule(original.recording().played().seed(), steps), scratch);
           // On hosts, a confirmation starts a JVM, so only the last schedule gets one.
-          if (!run.failsLike(original) || !(hasHosts || confirmed(run).failsLike(original))) {
+          if (!run.failsLike(original)
+              || (symptoms.isKnown(run) && !symptoms.isKnown(original))
+              || !(hasHosts || confirmed(run).failsLike(original))) {
             return false;
           }
           Folders.delete(shrunk);

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * One run with the results of its checks. A check that the user did not ask for is empty.
  *
  * @param exception the unread exception that is a violation, if there is one
+ * @param searchWarnings the warnings about the whole search, if this run is the reported one
  */
 record CheckedRun(
     Path folder,
@@ -29,12 +30,26 @@ record CheckedRun(
     Optional<Finding> messages,
     Optional<Finding> history,
     Optional<Summary> exception,
+    List<Diagnostic> searchWarnings,
     Strictness strictness) {
 
   static final String SCHEDULE = "schedule.txt";
 
   CheckedRun movedTo(Path other) {
-    return new CheckedRun(other, recording, messages, history, exception, strictness);
+    return new CheckedRun(
+        other, recording, messages, history, exception, searchWarnings, strictness);
+  }
+
+  /** Returns a copy with other problems, and with warnings about the whole search. */
+  CheckedRun with(List<Diagnostic> problems, List<Diagnostic> warnings) {
+    return new CheckedRun(
+        folder,
+        recording.withProblems(problems),
+        messages,
+        history,
+        exception,
+        warnings,
+        strictness);
   }
 
   /** Returns the verdict. A violation in the logs stands even if the run was not completed. */
@@ -61,11 +76,35 @@ record CheckedRun(
 
   /** Returns the result of the demand that each node serves again. */
   Optional<Finding> recovery() {
-    HostResults hosts = recording.hosts();
-    return Optional.ofNullable(hosts.recovery())
-        .map(
-            verdict ->
-                new Finding(verdict, hosts.recoveryText(), 0, List.of(), Optional.empty(), false));
+    RecoveryReport report = recording.hosts().recoveryReport();
+    return Optional.ofNullable(recording.hosts().recovery())
+        .map(verdict -> new Finding(Assessment.of(verdict, List.of()), report.text(), 0))
+        .map(finding -> finding.at(Symptoms.of(report), List.of()));
+  }
+
+  /** Returns the {@link Symptoms} of all violated checks. */
+  List<String> symptoms() {
+    List<String> symptoms = new ArrayList<>();
+    new TreeMap<>(Map.of("history", history, "messages", messages, "recovery", recovery()))
+        .forEach(
+            (name, finding) -> {
+              List<String> own = finding.map(Finding::symptoms).orElse(List.of());
+              if (isViolated(finding)) {
+                symptoms.addAll(own.isEmpty() ? List.of(name) : own);
+              }
+            });
+    exception.map(Symptoms::of).ifPresent(symptoms::add);
+    return symptoms;
+  }
+
+  /** Returns the places on the time line that the report names, beginning with the main one. */
+  List<Timeline.Mark> marks() {
+    List<Timeline.Mark> marks = new ArrayList<>();
+    checks().forEach(finding -> marks.addAll(finding.marks()));
+    exception.ifPresent(unread -> marks.add(Timeline.Mark.ofTime(unread.nanos())));
+    long nanos = recording.hosts().recoveryReport().nanos();
+    marks.addAll(nanos > 0 ? List.of(Timeline.Mark.ofTime(nanos)) : List.of());
+    return marks;
   }
 
   /** Returns the names of the violated checks, or else the first line of the first problem. */
@@ -111,7 +150,7 @@ record CheckedRun(
             recording.unread().stream()
                 .filter(unread -> exception.filter(unread::isLike).isEmpty())
                 .map(unread -> ResultCode.UNREAD_EXCEPTION.with(unread.text())),
-            recording.hosts().warnings().stream())
+            Stream.concat(recording.hosts().warnings().stream(), searchWarnings.stream()))
         .toList();
   }
 
@@ -145,6 +184,7 @@ record CheckedRun(
     history.ifPresent(finding -> text.append(text("history", finding)));
     recovery().ifPresent(finding -> text.append(text("recovery", finding)));
     exception.ifPresent(unread -> text.append("exception: violated; " + unread.text() + "\n"));
+    symptoms().forEach(symptom -> text.append("symptom: " + symptom + "\n"));
     text.append(recording.hasLogs() ? "clients: " + recording.operations() + "\n" : "");
     recording.hosts().notes().forEach(note -> text.append(note).append('\n'));
     ownWarnings().forEach(warning -> text.append("warning: " + warning.tagged() + "\n"));

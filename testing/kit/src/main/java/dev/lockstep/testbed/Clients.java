@@ -142,15 +142,19 @@ final class Clients<S> {
             names.isEmpty()
                 || run.servingNodes().stream().allMatch(n -> hasAnswered.getOrDefault(n, false)),
         limitMillis);
-    List<String> silent =
-        run.servingNodes().stream()
-            .filter(node -> !hasAnswered.getOrDefault(node, run.isUp(node)))
-            .toList();
+    List<String> silent = silentNodes();
     return silent.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "%s answered no request in the %s ms after the last fault%s"
                 .formatted(String.join(", ", silent), limitMillis, failureLines()));
+  }
+
+  /** Returns the nodes that have answered no request since the end of the faults. */
+  List<String> silentNodes() {
+    return run.servingNodes().stream()
+        .filter(node -> !hasAnswered.getOrDefault(node, run.isUp(node)))
+        .toList();
   }
 
   int successes() {

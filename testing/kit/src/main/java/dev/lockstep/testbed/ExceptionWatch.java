@@ -142,7 +142,7 @@ final class ExceptionWatch {
   }
 
   /** Runs code that may call the library's exceptions, so that it leaves no mark on the run. */
-  private <T> T unobserved(Supplier<T> action) {
+  <T> T unobserved(Supplier<T> action) {
     try {
       return hasVirtualTime ? Simulation.outside(action::get) : action.get();
     } catch (Exception e) {

@@ -66,6 +66,7 @@ final class FinalReads {
   private final long limitMillis;
   private final List<Reader> readers = new ArrayList<>();
   private long recoveryMillis;
+  private List<String> lateNodes = List.of();
 
   // These are the numbers of each node's answers before the probes and before the reads.
   private final Map<String, Long> answersBeforeProbes;
@@ -91,6 +92,7 @@ final class FinalReads {
       return failure;
     }
     recoveryMillis = run.loop.millis() - start;
+    run.awaitEnoughSuccesses();
     run.clients.end();
     run.loop.await(run.clients::areIdle, run.settings.timeout().toMillis() + RETRY_MILLIS);
     List<@Nullable Object> keys = run.workload.keys();
@@ -98,6 +100,11 @@ final class FinalReads {
     // If one node has a write of unknown outcome and another lacks it, one round may merely show
     // that the write took effect late. The second round then shows that it has vanished again.
     return read(keys).or(() -> read(keys.stream().filter(run.workload::isUncertain).toList()));
+  }
+
+  /** Returns the nodes whose clients have not succeeded in time. */
+  List<String> lateNodes() {
+    return lateNodes;
   }
 
   String recovery() {
@@ -155,15 +162,15 @@ final class FinalReads {
     while (!run.loop.await(this::areDone, Math.min(RETRY_MILLIS, limitMillis))) {
       List<Reader> late = readers.stream().filter(this::isLate).toList();
       if (!late.isEmpty()) {
-        List<String> nodes = late.stream().map(reader -> reader.client.node()).toList();
+        lateNodes = late.stream().map(reader -> reader.client.node()).toList();
         return Optional.of(
             "%s %s within %s ms%s%s"
                 .formatted(
-                    String.join(", ", nodes),
+                    String.join(", ", lateNodes),
                     failure,
                     limitMillis,
                     late.getFirst().lastFailure,
-                    run.logs.lastLines(nodes)));
+                    run.logs.lastLines(lateNodes)));
       }
     }
     return Optional.empty();

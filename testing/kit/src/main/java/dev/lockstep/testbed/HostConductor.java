@@ -2,6 +2,7 @@ package dev.lockstep.testbed;
 
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.scheduler.internal.runtime.Simulation;
 import dev.lockstep.testbed.RunConductor.Recording;
 import dev.lockstep.testbed.internal.Schedule;
 import dev.lockstep.tlc.Verdict;
@@ -27,7 +28,8 @@ final class HostConductor {
   private final List<Diagnostic> warnings = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private @Nullable Verdict recovery;
-  private String recoveryText = "";
+  private RecoveryReport recoveryReport = RecoveryReport.NONE;
+  private long healNanos;
 
   HostConductor(HostRun run) {
     this.run = run;
@@ -65,7 +67,7 @@ final class HostConductor {
         run.exceptions.unexplained(),
         new HostResults(
             isBroken ? null : recovery,
-            recoveryText,
+            recoveryReport,
             notes,
             warnings,
             List.of(),
@@ -108,35 +110,43 @@ final class HostConductor {
     return true;
   }
 
+  private void noteNoRecovery(String failure, List<String> nodes) {
+    recoveryReport = RecoveryReport.ofFailure(run, failure, nodes, healNanos);
+    if (run.options.recovery == null) {
+      doubts.add(ResultCode.NO_RECOVERY.with(recoveryReport.text()));
+    } else {
+      recovery = Verdict.VIOLATED;
+    }
+  }
+
   private void finish() {
     Duration demand = run.options.recovery;
     run.announce("the faults have ended");
+    healNanos = Simulation.nowNanos();
     if (demand == null && !run.workload.hasFinalReads()) {
       run.clients.beginRecovery();
       int goal = run.successes() + RunConductor.MIN_SUCCESSES;
       if (!run.loop.await(() -> run.successes() >= goal, hangMillis)) {
-        doubts.add(
-            ResultCode.NO_RECOVERY.with(
-                "the system did not recover after the last fault" + run.clients.failureLines()));
+        String failure = "the system did not recover after the last fault";
+        noteNoRecovery(failure + run.clients.failureLines(), run.servingNodes());
       } else {
         run.clients
             .awaitAnswers(hangMillis)
-            .map(ResultCode.NO_RECOVERY::with)
-            .ifPresent(doubts::add);
+            .ifPresentOrElse(
+                failure -> noteNoRecovery(failure, run.clients.silentNodes()),
+                run::awaitEnoughSuccesses);
       }
     } else {
       FinalReads reads =
           new FinalReads(run, Objects.requireNonNullElse(demand, run.settings.hangLimit()));
       Optional<String> failure = reads.perform();
-      if (failure.isEmpty()) {
-        notes.add("final reads: " + reads.coverage());
-      }
-      if (demand == null) {
-        failure.map(ResultCode.NO_RECOVERY::with).ifPresent(doubts::add);
+      if (failure.isPresent()) {
+        noteNoRecovery(failure.get(), reads.lateNodes());
       } else {
-        recovery = failure.isPresent() ? Verdict.VIOLATED : Verdict.HOLDS;
-        recoveryText = failure.orElse(reads.recovery());
-        if (failure.isEmpty()) {
+        notes.add("final reads: " + reads.coverage());
+        if (demand != null) {
+          recovery = Verdict.HOLDS;
+          recoveryReport = RecoveryReport.of(reads.recovery());
           reads.silentNodes().map(ResultCode.NO_RECOVERY::with).ifPresent(doubts::add);
         }
       }

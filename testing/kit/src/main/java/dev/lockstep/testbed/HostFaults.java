@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -32,6 +33,8 @@ final class HostFaults {
               "delay", List.of("delay"),
               "pause", List.of("pause"),
               "kill", List.of("stop", "stop-at-sync", "stop-at-change"),
+              "terminate", List.of("terminate"),
+              "clock", List.of("set-clock"),
               "power", List.of("power-off", "power-off-at-sync", "power-off-at-change"),
               "full-disk", List.of("fill-disk")));
 
@@ -45,6 +48,9 @@ final class HostFaults {
               "lagging-followers", "partition",
               "one-way-cut", "one-way",
               "paused-leader", "pause"));
+
+  /** The kinds that random faults omit unless {@link TestBed#with} names them. */
+  static final List<String> ON_REQUEST = List.of("clock");
 
   private static final List<String> LASTING = List.of(Schedule.UNRELIABLE, Schedule.STALLS);
   private static final long PATTERN_MILLIS = 3_000;
@@ -86,8 +92,9 @@ final class HostFaults {
   }
 
   private static List<String> enabled(String kind, Set<String> excluded) {
-    // A power failure also kills the process.
-    if (excluded.contains(kind) || (kind.equals("power") && excluded.contains("kill"))) {
+    // A system that may not be killed is taken to survive no restart at all.
+    boolean restarts = kind.equals("power") || kind.equals("terminate");
+    if (excluded.contains(kind) || (restarts && excluded.contains("kill"))) {
       return List.of();
     }
     return STEPS.getOrDefault(kind, List.of()).stream().filter(s -> !excluded.contains(s)).toList();
@@ -108,11 +115,14 @@ final class HostFaults {
   private void chooseFaults() {
     List<String> kinds = shuffled(STEPS.keySet().stream().filter(this::isEnabled).toList());
     for (String kind : kinds) {
-      // Crashes find the most bugs, so they are in more of the runs.
-      boolean isCrash = kind.equals("kill") || kind.equals("power");
-      if (faults.isEmpty() || chance(isCrash ? 0.6 : 0.3)) {
+      // Crashes find the most bugs, so they are in more of the runs, as are the requested kinds.
+      boolean isFrequent = kind.equals("kill") || kind.equals("power") || ON_REQUEST.contains(kind);
+      if (faults.isEmpty() || chance(isFrequent ? 0.6 : 0.3)) {
         faults.add(kind);
       }
+    }
+    if (faults.contains("clock")) {
+      nodes.forEach(this::setClock);
     }
     for (String name : LASTING) {
       if (!settings.excluded().contains(name) && chance(0.25)) {
@@ -154,7 +164,7 @@ final class HostFaults {
         repairs.clear();
         victims = List.of();
       } else if (!chance(overlapRate) || victims.size() > 1 || repairs.size() > 1) {
-        sleep(outageMillis());
+        sleep(upTo(settings.maxOutage()));
         steps.addAll(repairs);
         repairs.clear();
         if (chance(0.3)) {
@@ -217,7 +227,8 @@ final class HostFaults {
           add(name, List.of(targets.getFirst(), "" + logUniform(1_000)), "reconnect", List.of());
       case "pause" -> add(name, targets, "resume", targets);
       case "fill-disk" -> add(name, victims, "free-disk", victims);
-      case "stop", "power-off" -> add(name, victims, "start", victims);
+      case "set-clock" -> victims.forEach(this::setClock);
+      case "stop", "power-off", "terminate" -> add(name, victims, "start", victims);
       default -> {
         long count = logUniform(name.endsWith("sync") ? MAX_SYNCS : MAX_CHANGES);
         add(name, List.of(first, String.valueOf(count)), "start", victims);
@@ -227,6 +238,12 @@ final class HostFaults {
         }
       }
     }
+  }
+
+  private void setClock(String node) {
+    Duration max = Objects.requireNonNull(settings.hosts()).maxClockOffset;
+    long offset = upTo(Objects.requireNonNullElse(max, settings.maxOutage()));
+    steps.add(Step.of("set-clock", node, String.valueOf(chance(0.5) ? offset : -offset)));
   }
 
   /** Ends half of the runs with a crash of all nodes, which shows damage that only a disk has. */
@@ -255,8 +272,9 @@ final class HostFaults {
     millis += duration;
   }
 
-  private long outageMillis() {
-    long max = Math.max(1, settings.maxOutage().toMillis());
+  /** Returns a positive number of milliseconds, which is often small and often near the limit. */
+  private long upTo(Duration limit) {
+    long max = Math.max(1, limit.toMillis());
     return chance(0.5) ? logUniform(max) : 1 + random.nextLong(max);
   }
 

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.lockstep.scheduler.internal.run.Event;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,9 +48,11 @@ final class HostLogs {
     final Host host;
     final boolean isTrace;
     final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    boolean hasEvents;
+    final Path path;
+    boolean hasHeader;
 
-    WatchedFile(Host host, boolean isTrace) {
+    WatchedFile(Host host, Path path, boolean isTrace) {
+      this.path = path;
       this.host = host;
       this.isTrace = isTrace;
     }
@@ -72,12 +76,11 @@ final class HostLogs {
     void endLine() {
       String text = line.toString(UTF_8).replace("\uFEFF", "").stripTrailing();
       line.reset();
-      if (!text.isEmpty()) {
-        Simulation.report(isTrace ? Event.Kind.TRACE : Event.Kind.OUTPUT, host.name(), text);
-        if (isTrace) {
-          hasEvents |= !HEADER.matcher(text).lookingAt();
-          trace(host, text);
-        }
+      if (!text.isEmpty() && isTrace) {
+        hasHeader |= HEADER.matcher(text).lookingAt();
+        trace(host, text);
+      } else if (!text.isEmpty()) {
+        Simulation.report(Event.Kind.OUTPUT, host.name(), text);
       }
     }
   }
@@ -91,8 +94,12 @@ final class HostLogs {
   /** The last event of each process that is alive. */
   private final Map<String, LastEvent> lastEvents = new HashMap<>();
 
+  /** The nodes that are shutting down, each with its number of sends at the log's last line. */
+  private final Map<String, Long> stopping = new LinkedHashMap<>();
+
   private final List<LogGaps.Crash> crashes = new ArrayList<>();
   private final Set<String> doubts = new LinkedHashSet<>();
+  private final Map<String, LogGaps.Silence> silences = new LinkedHashMap<>();
   private Optional<String> leader = Optional.empty();
   private String header = "";
   private final Map<Integer, String> authors = new HashMap<>();
@@ -107,8 +114,8 @@ final class HostLogs {
   }
 
   /** Returns the receiver of all that is written to a log file. */
-  Consumer<byte[]> watch(Host host, boolean isTrace) {
-    files.add(new WatchedFile(host, isTrace));
+  Consumer<byte[]> watch(Host host, Path file, boolean isTrace) {
+    files.add(new WatchedFile(host, file, isTrace));
     return files.getLast();
   }
 
@@ -132,9 +139,15 @@ final class HostLogs {
     }
   }
 
+  /** Notes that a process has got SIGTERM. */
+  void onTermination(String node) {
+    stopping.put(node, run.sends(node));
+  }
+
   /** Ends the unfinished lines of a process's files, and notes where its end lies in the log. */
   void onCrash(String node, String cause, boolean isBusy) {
     files.stream().filter(file -> file.host.name().equals(node)).forEach(WatchedFile::endLine);
+    stopping.remove(node);
     LastEvent last = Objects.requireNonNullElse(lastEvents.remove(node), NO_EVENT);
     boolean hasSent = last.sends() != run.sends(node);
     boolean isInLastEvent = !hasSent && last.isThreadBusy().getAsBoolean();
@@ -176,25 +189,45 @@ final class HostLogs {
   }
 
   /** Passes on the unfinished lines, and looks for nodes whose events are missing. */
-  void close() {
+  void close() throws Exception {
     for (WatchedFile file : files) {
       int events = run.messages.size();
       file.endLine();
       noteUnflushed(file.host.name(), run.messages.size() - events);
-      if (file.isTrace && !file.hasEvents) {
-        doubt(file.host.name() + " has written nothing to the file of Host.traceFile");
-      }
     }
     for (Host host : hosts.values()) {
-      if (host.traceLines != null && !nodesWithEvents.contains(host.name())) {
-        doubt(host.name() + " has logged no line that Host.traceLines selects");
+      List<WatchedFile> own = files.stream().filter(file -> file.host.equals(host)).toList();
+      boolean hasTraceFile = own.stream().anyMatch(file -> file.isTrace);
+      boolean isSilent = !nodesWithEvents.contains(host.name());
+      if (!hasTraceFile && (host.traceLines == null || !isSilent)) {
+        continue;
+      }
+      List<WatchedFile> needed = own.stream().filter(file -> file.isTrace || isSilent).toList();
+      boolean hasFiles =
+          run.machine(host.name())
+              .disk()
+              .access(() -> needed.stream().allMatch(file -> Files.exists(file.path)));
+      // The hosts of a role have one description, so the events of one show that it is right.
+      boolean canLog =
+          own.stream().anyMatch(file -> file.hasHeader)
+              || host.peers().stream().anyMatch(nodesWithEvents::contains);
+      if (isSilent || !hasFiles) {
+        String text =
+            hasTraceFile
+                ? " has written nothing to the file of Host.traceFile"
+                : " has logged no line that Host.traceLines selects";
+        silences.put(host.name(), new LogGaps.Silence(host.name() + text, hasFiles && canLog));
       }
     }
   }
 
   LogGaps gaps() {
     return new LogGaps(
-        List.copyOf(crashes), List.copyOf(doubts), Map.copyOf(authors), shutdownLine);
+        List.copyOf(crashes),
+        List.copyOf(doubts),
+        new LinkedHashMap<>(silences),
+        Map.copyOf(authors),
+        shutdownLine);
   }
 
   boolean knowLeader() {
@@ -277,8 +310,20 @@ final class HostLogs {
     if (run.messages.size() == 0) {
       run.messages.append(run.settings.header());
     }
+    stopping.replaceAll(
+        (node, sends) -> {
+          // A shutdown hook may have closed the logger of a process that still acts.
+          if (!node.equals(host.name()) && sends != run.sends(node)) {
+            crashes.add(new LogGaps.Crash(node, run.messages.size(), List.of(), false, false));
+          }
+          return run.sends(node);
+        });
     boolean needsName = run.settings.hasMapping() && header.isEmpty();
     run.messages.append(List.of(needsName ? host.name() + " | " + line : line));
+    Simulation.report(
+        Event.Kind.TRACE,
+        host.name(),
+        line + " " + Timeline.Mark.ofMessage(run.messages.size()).text());
   }
 
   /** Keeps the first of the recorders' headers, because each further one would begin a new run. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 record HostResults(
     @Nullable Verdict recovery,
-    String recoveryText,
+    RecoveryReport recoveryReport,
     List<String> notes,
     List<Diagnostic> warnings,
     List<String> nativeCode,
@@ -33,16 +33,18 @@ record HostResults(
     implements Serializable {
 
   static final HostResults NONE =
-      new HostResults(null, "", List.of(), List.of(), List.of(), false, 0, LogGaps.NONE, null);
+      new HostResults(
+          null, RecoveryReport.NONE, List.of(), List.of(), List.of(), false, 0, LogGaps.NONE, null);
 
   HostResults withoutRecovery() {
-    return new HostResults(null, "", notes, warnings, nativeCode, hasExits, millis, gaps, calls);
+    return new HostResults(
+        null, RecoveryReport.NONE, notes, warnings, nativeCode, hasExits, millis, gaps, calls);
   }
 
   HostResults withCalls(CallHistory drawn, String note, List<Diagnostic> more) {
     return new HostResults(
         recovery,
-        recoveryText,
+        recoveryReport,
         Stream.concat(Stream.of(note), notes.stream()).toList(),
         Stream.concat(warnings.stream(), more.stream()).toList(),
         nativeCode,

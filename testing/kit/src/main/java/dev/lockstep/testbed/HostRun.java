@@ -91,7 +91,7 @@ final class HostRun extends Run<Void> {
     machine(name).startForClient();
   }
 
-  private Machine machine(String name) {
+  Machine machine(String name) {
     return Objects.requireNonNull(machines.get(name));
   }
 
@@ -118,6 +118,14 @@ final class HostRun extends Run<Void> {
       addClient(client.name());
     }
     machine(client.name()).enter();
+  }
+
+  /**
+   * Lets the clients go on after the recovery while too few of their operations have succeeded. The
+   * faults may have kept a single server down for most of the run.
+   */
+  void awaitEnoughSuccesses() {
+    loop.await(() -> clients.missingSuccesses().isEmpty(), settings.hangLimit().toMillis());
   }
 
   void syncDisks() {
@@ -220,7 +228,8 @@ final class HostRun extends Run<Void> {
     String type = "info".equals(line.get("type")) ? "unknown" : String.valueOf(line.get("type"));
     String key = line.containsKey("key") ? " " + line.get("key") : "";
     String text = type + " " + line.get("f") + key + " on " + client.node() + ": " + outcome;
-    Simulation.report(Event.Kind.CALL, client.name(), text + " (line " + number + ")");
+    Simulation.report(
+        Event.Kind.CALL, client.name(), text + " " + Timeline.Mark.ofCall(number).text());
   }
 
   @Override
@@ -240,6 +249,8 @@ final class HostRun extends Run<Void> {
       case "reconnect" -> network.heal();
       case "delay" -> network.delay(arguments.getFirst(), Duration.ofMillis(count(arguments)));
       case "resume" -> named.forEach(machine -> machine.setPaused(false));
+      case "terminate" -> terminate(named);
+      case "set-clock" -> named.getFirst().setClockOffset(Long.parseLong(arguments.getLast()));
       case "power-off" -> named.forEach(Machine::powerOff);
       case "fill-disk" -> named.forEach(machine -> machine.disk().setFull(true));
       case "free-disk" -> named.forEach(machine -> machine.disk().setFull(false));
@@ -253,6 +264,13 @@ final class HostRun extends Run<Void> {
       }
     }
     return true;
+  }
+
+  /** Stops processes as a service manager does: by SIGTERM, and by a kill if they take too long. */
+  private void terminate(List<Machine> named) {
+    named.forEach(Machine::terminate);
+    loop.await(() -> named.stream().noneMatch(Machine::isUp), options.gracePeriod.toMillis());
+    named.forEach(Machine::kill);
   }
 
   private static int count(List<String> arguments) {
@@ -318,6 +336,7 @@ final class HostRun extends Run<Void> {
   void endLastingFaults() {
     threadControl.endStalls();
     network.setUnreliable(false);
+    machines.values().forEach(machine -> machine.setClockOffset(0));
   }
 
   @Override

@@ -141,7 +141,7 @@ final class HostRunner implements Runner, AutoCloseable {
     }
     return new HostResults(
         results.recovery(),
-        results.recoveryText(),
+        results.recoveryReport(),
         notes,
         warnings,
         ofKind(result, Event.Kind.NATIVE_LIBRARY).stream().map(Event::text).distinct().toList(),
@@ -159,7 +159,7 @@ final class HostRunner implements Runner, AutoCloseable {
     String text = last.text().lines().findFirst().orElse("");
     return Optional.of(
         "%s: %s, the last on %s at %s s: %s"
-            .formatted(title, events.size(), last.host(), Timeline.seconds(last), text));
+            .formatted(title, events.size(), last.host(), Timeline.seconds(last.nanos()), text));
   }
 
   private static List<Event> ofKind(RunResult result, Event.Kind kind) {

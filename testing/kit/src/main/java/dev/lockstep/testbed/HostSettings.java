@@ -29,6 +29,8 @@ final class HostSettings implements Library<Void>, Serializable {
   @Nullable Duration recovery;
   String diskModel = DiskModel.EXT4.label();
   Duration faultTime = Duration.ofSeconds(30);
+  Duration gracePeriod = Duration.ofSeconds(10);
+  @Nullable Duration maxClockOffset;
   boolean hasConstants;
 
   /** Throws an {@link IllegalArgumentException} if the options cannot work. */

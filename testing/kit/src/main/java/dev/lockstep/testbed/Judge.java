@@ -10,6 +10,8 @@ import dev.lockstep.corpus.internal.LogFiles;
 import dev.lockstep.history.Keys;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.internal.check.HistoryResult;
+import dev.lockstep.history.internal.verdict.ObservedWrite;
+import dev.lockstep.history.linearizability.internal.Failure;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.ValidationRequest;
 import dev.lockstep.logcheck.internal.ValidationResult;
@@ -30,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the saved messages of a run against the spec, and its history against the model. */
@@ -41,6 +44,8 @@ final class Judge implements AutoCloseable {
    * @param line the line of the log at which the check found a violation, or 0
    * @param reason the code of the reason, if the verdict is inconclusive
    * @param isUncheckable whether the spec or the glue has prevented the check
+   * @param symptoms the {@link Symptoms} of a violation
+   * @param marks the places of a violation on the time line, beginning with its own
    */
   record Finding(
       Verdict verdict,
@@ -48,7 +53,9 @@ final class Judge implements AutoCloseable {
       long line,
       List<Diagnostic> warnings,
       Optional<ResultCode> reason,
-      boolean isUncheckable) {
+      boolean isUncheckable,
+      List<String> symptoms,
+      List<Timeline.Mark> marks) {
 
     Finding(Assessment assessment, String text, long line) {
       this(
@@ -57,7 +64,9 @@ final class Judge implements AutoCloseable {
           line,
           assessment.warnings(),
           assessment.reason().map(Diagnostic::code),
-          /* isUncheckable= */ false);
+          /* isUncheckable= */ false,
+          List.of(),
+          List.of());
     }
 
     static Finding uncheckable(Exception cause) {
@@ -67,7 +76,9 @@ final class Judge implements AutoCloseable {
           0,
           List.of(),
           Optional.of(ResultCode.BAD_INPUT),
-          /* isUncheckable= */ true);
+          /* isUncheckable= */ true,
+          List.of(),
+          List.of());
     }
 
     /** Returns a copy with further lines below its text. */
@@ -78,7 +89,13 @@ final class Judge implements AutoCloseable {
           line,
           warnings,
           reason,
-          isUncheckable);
+          isUncheckable,
+          symptoms,
+          marks);
+    }
+
+    Finding at(List<String> symptoms, List<Timeline.Mark> marks) {
+      return new Finding(verdict, text, line, warnings, reason, isUncheckable, symptoms, marks);
     }
 
     static Finding inconclusive(ResultCode reason, String text) {
@@ -88,7 +105,9 @@ final class Judge implements AutoCloseable {
           0,
           List.of(),
           Optional.of(reason),
-          /* isUncheckable= */ false);
+          /* isUncheckable= */ false,
+          List.of(),
+          List.of());
     }
   }
 
@@ -176,8 +195,10 @@ final class Judge implements AutoCloseable {
       }
       ValidationResult result = LogValidation.run(request.build());
       if (result.assessment().verdict() == Verdict.VIOLATED) {
-        Finding found = withReport(result, isMerged, folder.resolve("messages.html"));
-        if (!gaps.doubts().isEmpty()) {
+        Finding found =
+            withReport(result, isMerged, folder.resolve("messages.html"))
+                .with(gaps.silences().values().stream().map(one -> one.text() + ".").toList());
+        if (gaps.isDoubtful()) {
           return Optional.of(
               Finding.inconclusive(
                   ResultCode.INCOMPLETE_LOG,
@@ -304,7 +325,11 @@ final class Judge implements AutoCloseable {
               isMerged ? "the logs in " + HostRun.TRACES : "line " + line + " of " + Run.MESSAGES;
           case INCONCLUSIVE -> "only " + run.matched() + " events could be checked";
         };
-    return new Finding(run.assessment(), summary, line).with(result.explanation(run));
+    return new Finding(run.assessment(), summary, line)
+        .with(result.explanation(run))
+        .at(
+            run.stopped().map(Symptoms::of).stream().toList(),
+            line == 0 ? List.of() : List.of(Timeline.Mark.ofMessage(line)));
   }
 
   /**
@@ -349,11 +374,27 @@ final class Judge implements AutoCloseable {
         };
     String details =
         result.text().lines().skip(1).map(line -> "\n" + line).collect(Collectors.joining());
+    Optional<Failure> failure = result.failure();
+    int line = failure.map(found -> found.stuck().returnedLine()).orElse(0);
     return Optional.of(
-        new Finding(
-            result.assessment(),
-            summary + details,
-            result.failure().map(failure -> failure.stuck().returnedLine()).orElse(0)));
+        new Finding(result.assessment(), summary + details, line)
+            .at(
+                failure.map(Symptoms::of).stream().toList(),
+                failure.map(Judge::namedCalls).orElse(List.of())));
+  }
+
+  /** Returns the lines of the calls that the explanation of a failure names. */
+  private static List<Timeline.Mark> namedCalls(Failure failure) {
+    return Stream.of(
+            Stream.of(failure.stuck()),
+            ObservedWrite.of(failure.stuck(), failure.around()).stream(),
+            failure.window().stream())
+        .flatMap(calls -> calls)
+        .flatMap(call -> Stream.of(call.returnedLine(), call.invokedLine()))
+        .filter(line -> line > 0)
+        .distinct()
+        .map(Timeline.Mark::ofCall)
+        .toList();
   }
 
   @Override

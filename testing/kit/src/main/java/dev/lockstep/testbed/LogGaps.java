@@ -1,5 +1,7 @@
 package dev.lockstep.testbed;
 
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.trace.internal.LoggedCall;
 import dev.lockstep.trace.internal.LoggedValue;
@@ -17,14 +19,20 @@ import java.util.TreeMap;
  * The places at which the log for the spec may differ from what the processes did.
  *
  * @param doubts the reasons to believe that any number of events is missing
+ * @param silences the traced nodes that have logged no event
  * @param authors the node that has written each line, by the line's number
  * @param shutdownLine the number of lines of the log before the processes were shut down
  */
 record LogGaps(
-    List<Crash> crashes, List<String> doubts, Map<Integer, String> authors, int shutdownLine)
+    List<Crash> crashes,
+    List<String> doubts,
+    Map<String, Silence> silences,
+    Map<Integer, String> authors,
+    int shutdownLine)
     implements Serializable {
 
-  static final LogGaps NONE = new LogGaps(List.of(), List.of(), Map.of(), Integer.MAX_VALUE);
+  static final LogGaps NONE =
+      new LogGaps(List.of(), List.of(), Map.of(), Map.of(), Integer.MAX_VALUE);
 
   /** The most steps of a group, apart from those that catch up with earlier events. */
   private static final int MAX_GROUP = 100;
@@ -42,6 +50,26 @@ record LogGaps(
   record Crash(
       String node, int line, List<Integer> lastEventLines, boolean isBusy, boolean isInLastEvent)
       implements Serializable {}
+
+  /**
+   * The lack of any event of a traced node.
+   *
+   * @param isPlausible whether there is a sign that the node would have logged a step
+   */
+  record Silence(String text, boolean isPlausible) implements Serializable {
+    /** Returns the problem or the warning of a search in which the node is always silent. */
+    Diagnostic diagnostic() {
+      return isPlausible
+          ? ResultCode.WEAK_RUN.with(text + " in any run")
+          : ResultCode.INCOMPLETE_LOG.with(
+              text + " in any run; make it log its steps, or do not trace it if it has none");
+    }
+  }
+
+  /** Returns whether a violation may be due to events that are missing. */
+  boolean isDoubtful() {
+    return !doubts.isEmpty() || !silences.values().stream().allMatch(Silence::isPlausible);
+  }
 
   /**
    * Allows one unlogged step of the node at each crash, and makes its last events optional.

@@ -9,9 +9,12 @@ import dev.lockstep.scheduler.internal.runtime.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +25,20 @@ final class Machine {
   /** The time after which the supervisor restarts a process that has ended by itself. */
   private static final long RESTART_MILLIS = 1_000;
 
+  /** On Linux, {@code System.nanoTime} counts from the boot, which may be 100 days ago. */
+  private static final long MAX_ORIGIN_NANOS = Duration.ofDays(100).toNanos();
+
   private final HostRun run;
+  private final SplittableRandom origins;
   private final dev.lockstep.scheduler.internal.host.Host host;
   private Command command;
   private @Nullable Path traceFolder;
   private @Nullable SimulatedProcess process;
+
+  /** The last process that has ended by itself, and the time of its end. */
+  private @Nullable SimulatedProcess exited;
+
+  private long exitNanos;
 
   /** The number of starts and crashes, each of which cancels the supervisor's restart. */
   private int changes;
@@ -34,6 +46,7 @@ final class Machine {
   Machine(HostRun run, String name) throws IOException {
     this.run = run;
     host = Hosts.current().add(name);
+    origins = Simulation.random("clock of " + name);
     command = Command.idle("the client").withSharedClasses(true);
     disk().setModel(DiskModel.named(run.options.diskModel));
   }
@@ -55,7 +68,8 @@ final class Machine {
     disk().access(() -> write(description.files));
     disk().syncAll();
     description.logs.forEach(
-        (file, isTrace) -> disk().watch(Path.of(file), run.logs.watch(description, isTrace)));
+        (file, isTrace) ->
+            disk().watch(Path.of(file), run.logs.watch(description, Path.of(file), isTrace)));
     if (description.traceFolder != null) {
       traceFolder = Path.of(description.traceFolder);
       disk().watch(traceFolder, bytes -> {});
@@ -119,7 +133,17 @@ final class Machine {
 
   /** Moves the calling thread into the process. */
   void enter() {
-    Simulation.moveTo(Objects.requireNonNull(process).group());
+    Simulation.moveTo(process().group());
+  }
+
+  /** Returns the process that was started last. */
+  SimulatedProcess process() {
+    return Objects.requireNonNull(process);
+  }
+
+  /** Returns the last process that has ended by itself, unless that was before the given time. */
+  Optional<SimulatedProcess> exitedSince(long nanos) {
+    return Optional.ofNullable(exited).filter(_ -> exitNanos >= nanos);
   }
 
   boolean isUp() {
@@ -129,12 +153,36 @@ final class Machine {
   void start() {
     changes++;
     run.logs.onLifecycle(host.name(), "started");
+    run.exceptions.noteStart(host.name());
     process = host.start(command);
+    process.group().setClockOrigin(origins.nextLong(MAX_ORIGIN_NANOS));
+  }
+
+  void setClockOffset(long millis) {
+    host.setClockOffset(millis);
+  }
+
+  /** Sends SIGTERM to the process, and does not wait. */
+  void terminate() {
+    changes++;
+    if (isUp()) {
+      run.exceptions.noteStop(host.name());
+      run.logs.onTermination(host.name());
+      // The test's expression need not select any other line for an end that a fault has caused.
+      process()
+          .terminate(
+              () -> {
+                noteEnd("killed");
+                run.loop.execute(() -> {});
+              });
+    }
   }
 
   /** Restarts the process, which is just exiting, after a while. */
   void supervise() {
     noteEnd("exited");
+    exited = process;
+    exitNanos = Simulation.nowNanos();
     int seen = changes;
     run.after(
         RESTART_MILLIS,
@@ -156,7 +204,7 @@ final class Machine {
   /** Kills the process. If the caller is one of its threads, this method does not return. */
   void kill() {
     noteCrash("killed");
-    Objects.requireNonNull(process).kill();
+    process().kill();
   }
 
   /** Cuts the power. If the caller is a thread of the process, this method does not return. */
@@ -175,13 +223,13 @@ final class Machine {
   private void noteEnd(String cause) {
     // A crash may come between the writing and the flushing of one line.
     run.logs.noteUnflushed(host.name(), unflushedEvents() - 1);
-    run.logs.onCrash(host.name(), cause, Objects.requireNonNull(process).group().isBusy());
+    run.logs.onCrash(host.name(), cause, process().group().isBusy());
   }
 
   /** Makes the process write the events that its loggers hold. It does not wait for that. */
   void flushAndRunHooks() {
     if (isUp()) {
-      Objects.requireNonNull(process).flushAndRunHooks();
+      process().flushAndRunHooks();
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The options of a {@link TestBed}, which documents them. They do not change during a run. */
@@ -60,6 +61,8 @@ final class Settings {
   @Nullable Object design;
 
   final Set<String> excluded = new HashSet<>();
+  final Set<String> requested = new HashSet<>();
+  final Set<String> knownSymptoms = new TreeSet<>();
   boolean hasOrderedLinks;
   Strictness strictness = Strictness.DEFAULT;
   boolean hasVirtualTime;
@@ -73,6 +76,9 @@ final class Settings {
   }
 
   OfRun ofRun() {
+    Set<String> omitted = new HashSet<>(hosts == null ? List.of() : HostFaults.ON_REQUEST);
+    omitted.removeAll(requested);
+    omitted.addAll(excluded);
     return new OfRun(
         nodes,
         clients,
@@ -80,7 +86,7 @@ final class Settings {
         isRaft(),
         checksMessages(),
         mapping.isPresent(),
-        excluded,
+        omitted,
         hasOrderedLinks,
         hasVirtualTime,
         timeout,

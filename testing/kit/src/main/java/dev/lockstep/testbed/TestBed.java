@@ -46,9 +46,9 @@ import java.util.stream.Stream;
  *
  * <p>The system properties {@code lockstep.testbed.seed}, {@code .seconds}, {@code .shrinkSeconds},
  * {@code .runs}, {@code .schedule}, {@code .virtualTime} and {@code .output} take precedence over
- * the corresponding methods, and {@code .without} adds names that are separated by commas. The
- * value {@code random} for the schedule selects random faults. With {@code .shard=2/4}, this JVM
- * takes the second of each four seeds. This class is not thread-safe.
+ * the corresponding methods, and {@code .with}, {@code .without} and {@code .known} add names that
+ * are separated by commas. The value {@code random} for the schedule selects random faults. With
+ * {@code .shard=2/4}, this JVM takes the second of each four seeds. This class is not thread-safe.
  *
  * @param <S> the type of the library's servers
  */
@@ -84,6 +84,7 @@ public final class TestBed<S> {
   private Optional<Long> runs = Optional.empty();
   private Duration shrinkTime = Duration.ofSeconds(60);
   private Optional<String> schedule = Optional.empty();
+  private boolean keepsGoing;
   private Path output = Path.of("target", "testbed");
 
   private TestBed(String name, Supplier<? extends Library<S>> libraries) {
@@ -180,6 +181,36 @@ public final class TestBed<S> {
   /** Sets what a power failure may do to the hosts' disks. The manual lists the models. */
   public TestBed<S> diskModel(String model) {
     hostSettings("diskModel").diskModel = model;
+    return this;
+  }
+
+  /**
+   * Adds faults on hosts that many systems do not claim to tolerate. With {@code clock}, the wall
+   * clocks of the nodes differ and jump.
+   */
+  public TestBed<S> with(String... faults) {
+    hostSettings("with");
+    for (String kind : faults) {
+      checkOption(
+          HostFaults.ON_REQUEST.contains(kind),
+          "the method with takes one of " + HostFaults.ON_REQUEST + ", not '" + kind + "'");
+      settings.requested.add(kind);
+    }
+    return this;
+  }
+
+  /**
+   * Adds the faults {@code clock}, and sets how far they may put a wall clock ahead of the true
+   * time or behind it. The default is {@link #maxOutage}.
+   */
+  public TestBed<S> maxClockOffset(Duration offset) {
+    hostSettings("maxClockOffset").maxClockOffset = positive(offset);
+    return with("clock");
+  }
+
+  /** Sets the time after SIGTERM at which a process on a host is killed; by default 10 seconds. */
+  public TestBed<S> gracePeriod(Duration time) {
+    hostSettings("gracePeriod").gracePeriod = positive(time);
     return this;
   }
 
@@ -311,7 +342,8 @@ public final class TestBed<S> {
    * Excludes faults that the library does not claim to tolerate. Each name is that of a pattern, of
    * one of the library's faults, or of a kind: {@code partition}, {@code one-way}, {@code lag},
    * {@code delay}, {@code loss}, {@code pause} or {@code kill}. Hosts have {@code reset}, {@code
-   * power} and {@code full-disk} instead of lags and losses. A schedule can still use all faults.
+   * terminate}, {@code power}, {@code full-disk} and {@code slow-disk} instead of lags and losses.
+   * A schedule can still use all faults.
    */
   public TestBed<S> without(String... faults) {
     settings.excluded.addAll(List.of(faults));
@@ -390,6 +422,31 @@ public final class TestBed<S> {
     return this;
   }
 
+  /**
+   * Lets the search pass over the runs whose violations all have one of these symptoms. A report
+   * prints them, as in {@code recovery:java.io.EOFException:com.acme.Log.open:41}; the part before
+   * any colon stands for all symptoms that begin with it. The result then has the warning {@code
+   * known-violation}, and is violated if the search has passed over all runs.
+   */
+  public TestBed<S> known(String... symptoms) {
+    for (String symptom : symptoms) {
+      checkOption(
+          symptom.matches(Symptoms.SYNTAX),
+          "'" + symptom + "' is not a symptom; copy it from the line 'symptom:' of a report");
+      settings.knownSymptoms.add(symptom);
+    }
+    return this;
+  }
+
+  /**
+   * Lets the search go on after a violation until the time or the runs are used up. The report then
+   * groups the violations by their symptoms, and {@code runs.csv} lists all runs.
+   */
+  public TestBed<S> keepGoing() {
+    keepsGoing = true;
+    return this;
+  }
+
   /** Sets the time for which shorter schedules are tried after a violation; by default a minute. */
   public TestBed<S> shrinkTime(Duration time) {
     shrinkTime = time;
@@ -416,6 +473,8 @@ public final class TestBed<S> {
   @CheckReturnValue
   public TestBedResult run() throws IOException, InterruptedException {
     require(name.matches(NAME), "a name consists of letters, digits, dots and hyphens: " + name);
+    property("with").ifPresent(names -> with(names.split(",", -1)));
+    property("known").ifPresent(names -> known(names.split(",", -1)));
     require(wrongOptions.isEmpty(), String.join("; ", wrongOptions));
     HostSettings hosts = settings.hosts;
     settings.protocol.ifPresent(id -> settings.module = Catalog.load().protocol(id).spec());
@@ -539,7 +598,7 @@ public final class TestBed<S> {
         readSchedule(firstSeed, patterns())
             .map(given -> new Schedule(given.seed() + offset, given.steps())),
         count.map(all -> Math.ceilDiv(all - offset, shards)).orElse(Long.MAX_VALUE),
-        /* isSurvey= */ number("runs").isPresent(),
+        /* isSurvey= */ keepsGoing || number("runs").isPresent(),
         number("seconds")
             .map(Duration::ofSeconds)
             .or(() -> time)

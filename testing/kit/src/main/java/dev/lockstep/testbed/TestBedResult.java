@@ -3,7 +3,9 @@ package dev.lockstep.testbed;
 import dev.lockstep.design.internal.BuildWarnings;
 import dev.lockstep.tlc.Verdict;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,6 +20,7 @@ public final class TestBedResult {
   private final String report;
   private final List<String> warningCodes;
   private final Optional<String> reasonCode;
+  private final Map<String, Integer> symptoms;
   private final Runnable onRead;
 
   TestBedResult(
@@ -26,7 +29,9 @@ public final class TestBedResult {
       Path schedule,
       String report,
       List<String> warningCodes,
-      Optional<String> reasonCode) {
+      Optional<String> reasonCode,
+      Map<String, Integer> symptoms) {
+    this.symptoms = Collections.unmodifiableMap(symptoms);
     this.verdict = verdict;
     this.folder = folder;
     this.schedule = schedule;
@@ -52,6 +57,12 @@ public final class TestBedResult {
   public Optional<String> reasonCode() {
     onRead.run();
     return reasonCode;
+  }
+
+  /** Returns the number of violated runs with each symptom, including the known ones. */
+  public Map<String, Integer> symptoms() {
+    onRead.run();
+    return symptoms;
   }
 
   /** Returns the folder with the logs of the run that decided the verdict. */

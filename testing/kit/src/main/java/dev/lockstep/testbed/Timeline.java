@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Writes the events of a run on hosts in their order, as text and as a page. */
 final class Timeline {
@@ -24,6 +25,26 @@ final class Timeline {
 
   private static final int MAX_REPEATS = 3;
 
+  /**
+   * A place on the time line that a report names.
+   *
+   * @param kind the kind of the row that ends with the text, or {@code time} for the first row at
+   *     or after so many seconds
+   */
+  record Mark(String kind, String text) {
+    static Mark ofCall(int line) {
+      return new Mark("call", "(line " + line + ")");
+    }
+
+    static Mark ofMessage(long line) {
+      return new Mark("spec", "(line " + line + " of " + Run.MESSAGES + ")");
+    }
+
+    static Mark ofTime(long nanos) {
+      return new Mark("time", seconds(nanos));
+    }
+  }
+
   private Timeline() {}
 
   /** Writes a line for each line of an event: the seconds, the host, the kind and the text. */
@@ -32,7 +53,7 @@ final class Timeline {
     Map<String, Integer> repeats = new HashMap<>();
     for (Event event : events) {
       String host = event.host().isEmpty() ? "-" : event.host();
-      String start = "%11s %-4s %-7s ".formatted(seconds(event), host, word(event));
+      String start = "%11s %-4s %-7s ".formatted(seconds(event.nanos()), host, word(event));
       boolean isOutput = event.kind() == Event.Kind.OUTPUT || event.kind() == Event.Kind.EXCEPTION;
       for (String line : event.text().lines().toList()) {
         boolean folds = isOutput && text.length() > MAX_UNFOLDED_CHARS;
@@ -47,13 +68,19 @@ final class Timeline {
     Files.write(folder.resolve(TEXT), text.toString().getBytes(UTF_8));
   }
 
-  /** Writes the page with a report and the time line that is in the folder. */
-  static void writePage(Path folder, String title, String report) throws IOException {
+  /** Writes the page with a report and the folder's time line. It opens at the first mark. */
+  static void writePage(Path folder, String title, String report, List<Mark> marks)
+      throws IOException {
     String[] parts;
     try (InputStream in = Objects.requireNonNull(Timeline.class.getResourceAsStream(PAGE))) {
       parts = new String(in.readAllBytes(), UTF_8).split("@TEXT@", -1);
     }
-    List<String> texts = List.of(title, title, report, Files.readString(folder.resolve(TEXT)));
+    String places =
+        marks.stream()
+            .map(mark -> mark.kind() + " " + mark.text())
+            .collect(Collectors.joining("\n"));
+    List<String> texts =
+        List.of(title, title, report, places, Files.readString(folder.resolve(TEXT)));
     StringBuilder page = new StringBuilder(parts[0]);
     for (int i = 0; i < texts.size(); i++) {
       page.append(texts.get(i).replace("&", "&amp;").replace("<", "&lt;")).append(parts[i + 1]);
@@ -61,8 +88,8 @@ final class Timeline {
     Files.write(folder.resolve(PAGE), page.toString().getBytes(UTF_8));
   }
 
-  static String seconds(Event event) {
-    return BigDecimal.valueOf(event.nanos() / 1_000, 6).toPlainString();
+  static String seconds(long nanos) {
+    return BigDecimal.valueOf(nanos / 1_000, 6).toPlainString();
   }
 
   private static String word(Event event) {

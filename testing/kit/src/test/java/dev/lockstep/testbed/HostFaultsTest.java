@@ -20,6 +20,8 @@ final class HostFaultsTest {
   private static List<Schedule> draw(List<String> nodes, String... excluded) {
     Settings settings = new Settings();
     settings.nodes = nodes;
+    settings.hosts = new HostSettings();
+    settings.requested.addAll(HostFaults.ON_REQUEST);
     settings.excluded.addAll(List.of(excluded));
     return LongStream.range(0, 400)
         .mapToObj(seed -> HostFaults.draw(seed, settings.ofRun(), true, Duration.ofSeconds(30)))
@@ -76,10 +78,21 @@ final class HostFaultsTest {
   }
 
   @Test
+  void only_the_faults_on_request_are_omitted_by_default() {
+    Settings settings = new Settings();
+    settings.hosts = new HostSettings();
+
+    assertThat(HostFaults.enabled(settings.ofRun().excluded()))
+        .contains("terminate")
+        .doesNotContain("set-clock");
+  }
+
+  @Test
   void excluded_faults_never_occur() {
     assertThat(names(draw(NODES, "kill", "partition", "cut", Schedule.STALLS)))
         .contains("pause", "fill-disk")
         .doesNotContain("isolate", "cut", "random-partition", Schedule.STALLS)
+        .doesNotContain("terminate")
         .noneMatch(name -> name.startsWith("stop") || name.startsWith("power"));
     assertThat(names(draw(NODES, "power")))
         .contains("stop")

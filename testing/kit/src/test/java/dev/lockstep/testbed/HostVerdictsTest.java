@@ -287,7 +287,7 @@ final class HostVerdictsTest {
     Files.write(
         folder.resolve(Run.MESSAGES), counts.stream().map(v -> "n1 | op=Inc v=" + v).toList());
     Map<Integer, String> authors = Map.of(1, "n1", 2, "n1", 3, "n1", 4, "n1");
-    LogGaps gaps = new LogGaps(List.of(crash), List.of(), authors, Integer.MAX_VALUE);
+    LogGaps gaps = new LogGaps(List.of(crash), List.of(), Map.of(), authors, Integer.MAX_VALUE);
     return judge.messages(folder, true, gaps).orElseThrow().verdict();
   }
 

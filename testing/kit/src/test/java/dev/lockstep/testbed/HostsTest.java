@@ -47,6 +47,14 @@ final class HostsTest {
         """);
   }
 
+  private Path mapping() throws IOException {
+    return Files.writeString(
+        folder.resolve("mapping.json"),
+        """
+        {"lockstep-mapping": 1, "layout": {"name": "op", "args": {"n": "n"}}}\
+        """);
+  }
+
   @Test
   @Tag("ci")
   void a_missing_sync_is_found_by_both_checks_and_is_replayed_and_shrunk() throws Exception {
@@ -70,24 +78,23 @@ final class HostsTest {
         .content()
         .containsSubsequence("n1   log     INFO op=Stored", "fault   power-off n1", "n1   lost ")
         .contains("c1   call    invoke write k", "n1   spec ");
+    assertThat(result.symptoms()).containsOnlyKeys("history:read", "messages:not-enabled:Stored");
+    assertThat(result.folder().resolve("timeline.html"))
+        .content()
+        .containsPattern(
+            "(?s)hidden>spec \\(line \\d+ of messages.ndjson\\)\ncall \\(line \\d+\\)\n");
   }
 
   @Test
   @Tag("ci")
   void a_correct_server_holds_under_random_faults_in_one_shard() throws Exception {
-    Path mapping =
-        Files.writeString(
-            folder.resolve("mapping.json"),
-            """
-            {"lockstep-mapping": 1, "layout": {"name": "op", "args": {"n": "n"}}}\
-            """);
     TestBed<Void> bed =
         bed(1, host -> host.main(LineStore.class).traceLines("op=Stored"))
             .hosts(
                 "spare", 2, host -> host.start(HostsTest::serve).file("a/b", "c").withoutClients())
             .history(Model.REGISTER)
             .messages(spec())
-            .mapping(mapping)
+            .mapping(mapping())
             .requireRecovery(Duration.ofSeconds(5))
             .faultTime(Duration.ofSeconds(10));
 
@@ -189,6 +196,46 @@ final class HostsTest {
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
+  @Test
+  @Tag("long")
+  void a_node_without_steps_and_a_long_outage_of_the_only_server_hold() throws Exception {
+    for (boolean hasRecorder : new boolean[] {true, false}) {
+      TestBed<Void> bed =
+          bed(
+                  2,
+                  host -> {
+                    host.main(LineStore.class, hasRecorder ? "record" : "");
+                    var _ = hasRecorder ? host.traceFile("trace.ndjson") : host.traceLines("op=");
+                    var _ = host.number() == 2 ? host.withoutClients() : host;
+                  })
+              .history(Model.REGISTER)
+              .messages(spec())
+              .schedule("stop n1\nsleep 120000");
+
+      TestBedResult result = (hasRecorder ? bed : bed.mapping(mapping())).run();
+
+      assertThat(result.toString())
+          .contains("test: holds", "messages: holds")
+          .containsPattern("warning: n2 has (written nothing|logged no line) .* in any run");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_role_that_never_logs_is_inconclusive() throws Exception {
+    TestBedResult result =
+        bed(1, host -> host.main(LineStore.class).traceLines("op="))
+            .hosts("m", 2, host -> host.main(LineStore.class).traceLines("po=").withoutClients())
+            .messages(spec())
+            .mapping(mapping())
+            .schedule("sleep 2000")
+            .runs(2)
+            .run();
+
+    assertThat(result.toString()).contains("problem: m1 has logged no line");
+    assertThat(result.reasonCode()).contains("incomplete-log");
+  }
+
   private static String traceName(Host host) {
     return host.number() == 1 ? "trace.ndjson" : "misspelt.ndjson";
   }
@@ -260,6 +307,8 @@ final class HostsTest {
     assertRefused(stores().nodes(2), "the method hosts sets the nodes");
     assertRefused(stores().without("lag"), "there is no fault 'lag'");
     assertRefused(stores().diskModel("tape"), "tape");
+    assertRefused(stores().with("kill"), "the method with takes one of");
+    assertRefused(stores().schedule("set-clock c1 5"), "set-clock takes a node");
     assertRefused(
         stores().schedule("power-off c1"), "schedule:1: power-off takes one or more nodes");
     assertRefused(stores().schedule("await-change n1 0"), "a positive number");

@@ -38,6 +38,7 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
     TWO_NAMES("a sender and a receiver"),
     NAME_AND_MILLIS("a name and then positive milliseconds, where the name is one"),
     NODE_AND_COUNT("a node and then a positive number, where the node is one"),
+    NODE_AND_OFFSET("a node and then milliseconds, which may be negative, where the node is one"),
     MILLIS("a number of milliseconds"),
     NUMBER("a whole number"),
     OPTIONAL_NUMBER("at most a whole number, which is its seed");
@@ -72,6 +73,8 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
           Map.entry("resume", Arguments.NAMES),
           Map.entry("reconnect", Arguments.NONE),
           Map.entry("delay", Arguments.NAME_AND_MILLIS),
+          Map.entry("terminate", Arguments.NODES),
+          Map.entry("set-clock", Arguments.NODE_AND_OFFSET),
           Map.entry("power-off", Arguments.NODES),
           Map.entry("power-off-at-sync", Arguments.NODE_AND_COUNT),
           Map.entry("power-off-at-change", Arguments.NODE_AND_COUNT),
@@ -204,7 +207,8 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
     List<String> words = step.arguments();
     String text = String.join(" ", words);
     List<String> names = new ArrayList<>(nodes);
-    boolean takesClients = expected != Arguments.NODES && expected != Arguments.NODE_AND_COUNT;
+    boolean takesClients =
+        List.of(Arguments.NAMES, Arguments.TWO_NAMES, Arguments.NAME_AND_MILLIS).contains(expected);
     names.addAll(takesClients ? clients : List.of());
     names.addAll(List.of(LEADER, FOLLOWER));
     boolean fits =
@@ -214,6 +218,8 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
           case TWO_NAMES -> words.size() == 2 && names.containsAll(words);
           case NAME_AND_MILLIS, NODE_AND_COUNT ->
               text.matches("\\S+ [1-9]\\d{0,8}") && names.contains(words.getFirst());
+          case NODE_AND_OFFSET ->
+              text.matches("\\S+ -?\\d{1,12}") && names.contains(words.getFirst());
           case MILLIS -> text.matches("\\d{1,9}");
           case NUMBER -> isLong(text);
           case OPTIONAL_NUMBER -> words.isEmpty() || isLong(text);

@@ -533,6 +533,8 @@ public enum ResultCode {
    * or with the faults that the text names.
    */
   WEAK_RUN(Effect.WARNING),
+  /** The test bed has passed over violations that the test declares as known. Fix these bugs. */
+  KNOWN_VIOLATION(Effect.WARNING),
   /**
    * A message to a client answers none of its requests, and was ignored. Correct its {@code
    * in_reply_to}.

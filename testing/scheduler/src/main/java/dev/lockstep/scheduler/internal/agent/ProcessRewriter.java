@@ -329,7 +329,9 @@ public final class ProcessRewriter implements ClassFileTransformer {
         if (method.name.equals("getOurStackTrace")) {
           code.insert(
               at,
-              list(new VarInsnNode(Opcodes.ALOAD, 0), call("readStack", "(Ljava/lang/Throwable;)V")));
+              list(
+                  new VarInsnNode(Opcodes.ALOAD, 0),
+                  call("readStack", "(Ljava/lang/Throwable;)V")));
         }
       } else if (at instanceof MethodInsnNode call
           && (call.name.equals("getDeclaredMethods0")

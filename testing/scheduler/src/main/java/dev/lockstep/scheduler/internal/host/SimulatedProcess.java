@@ -1,6 +1,5 @@
 package dev.lockstep.scheduler.internal.host;
 
-import java.util.Optional;
 import dev.lockstep.scheduler.internal.disk.ProcessFiles;
 import dev.lockstep.scheduler.internal.network.SocketTable;
 import dev.lockstep.scheduler.internal.run.Event;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

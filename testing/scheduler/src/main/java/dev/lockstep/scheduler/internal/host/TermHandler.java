@@ -42,7 +42,8 @@ final class TermHandler {
           process.shutDown(TERMINATED);
           return null;
         };
-    return Proxy.newProxyInstance(process.loader, new Class<?>[] {Class.forName(HANDLER)}, standard);
+    return Proxy.newProxyInstance(
+        process.loader, new Class<?>[] {Class.forName(HANDLER)}, standard);
   }
 
   /** Handles the signal on the calling thread, which belongs to the process. */

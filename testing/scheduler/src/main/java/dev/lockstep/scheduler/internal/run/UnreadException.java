@@ -39,7 +39,8 @@ public record UnreadException(
    * @param origin the result of {@link StackTraces#origin}
    * @param text one line that is the same for all such exceptions, followed by the stack
    */
-  public record Summary(String type, String origin, Victim victim, boolean isAssertion, long nanos, String text)
+  public record Summary(
+      String type, String origin, Victim victim, boolean isAssertion, long nanos, String text)
       implements Serializable {
     /** Returns whether two exceptions of the same class have ended the same kind of thing. */
     public boolean isLike(Summary other) {

@@ -1,10 +1,10 @@
 package dev.lockstep.scheduler.internal.runtime;
 
-import java.util.Comparator;
 import dev.lockstep.scheduler.internal.jdk.JdkAccess;
 import dev.lockstep.scheduler.internal.run.RunResult.Ending;
 import dev.lockstep.scheduler.internal.run.StackTraces;
 import dev.lockstep.scheduler.internal.runtime.SimulatedThread.State;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.Condition;
