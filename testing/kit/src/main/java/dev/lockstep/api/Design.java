@@ -108,7 +108,7 @@ public final class Design {
    * Design.like(ArrayDeque::new, "offer", "poll").race(MyQueue::new).assertHolds();
    * }</pre>
    *
-   * <p>The design tests drivers. Its other methods need TLA+, and throw an {@link
+   * <p>The design tests drivers and histories. Its other methods need TLA+, and throw an {@link
    * IllegalArgumentException}.
    *
    * @param models creates an instance of the model each time
@@ -482,7 +482,8 @@ public final class Design {
    * {@code put} is the action {@code Put}. Its value lists the first arguments, and its response is
    * the last one, or false to refuse a step without a result. Null is the model value {@code Nil}.
    * In a module with the variable {@code result}, the action is {@code Put(op)} instead, which
-   * finds the argument in {@code op.value}, and assigns the response to that variable.
+   * finds the argument in {@code op.value}, and assigns the response to that variable. For a
+   * {@linkplain #like Java class}, an operation is a method, and its response is the result.
    */
   public HistoryCheck histories() {
     return histories;

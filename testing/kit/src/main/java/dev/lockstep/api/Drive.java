@@ -1,7 +1,6 @@
 package dev.lockstep.api;
 
 import dev.lockstep.calls.internal.CallSpec;
-import dev.lockstep.calls.internal.model.ModelWalk;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.common.internal.result.Strictness;
@@ -29,8 +28,10 @@ import dev.lockstep.driver.internal.run.DriveResult;
 import dev.lockstep.junit.Calls;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.paths.internal.BoundedModel;
+import dev.lockstep.race.internal.CallReport;
 import dev.lockstep.race.internal.Race;
 import dev.lockstep.race.internal.RaceRequest;
+import dev.lockstep.race.internal.Walk;
 import dev.lockstep.report.internal.RunsPage;
 import dev.lockstep.scheduler.internal.run.Serialization;
 import dev.lockstep.tlc.SpecException;
@@ -89,6 +90,8 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class Drive {
+  static final Duration DEFAULT_STEP_TIMEOUT = Duration.ofSeconds(5);
+
   private static final int DEFAULT_WALK_LENGTH = 4_000;
   private static final int DEFAULT_MODEL_CALLS = 50_000;
   private static final Duration DEFAULT_WALK_TIME = Duration.ofMinutes(5);
@@ -123,7 +126,7 @@ public final class Drive {
     Declarations declared = Declarations.NONE;
     OptionalLong steps = OptionalLong.empty();
     OptionalInt maxLength = OptionalInt.empty();
-    Duration stepTimeout = Duration.ofSeconds(5);
+    Duration stepTimeout = DEFAULT_STEP_TIMEOUT;
     Duration defaultTimeLimit = Duration.ofSeconds(DriveRequest.DEFAULT_BUDGET_SECONDS);
     Instant timeOrigin = Instant.EPOCH;
     Optional<String> absent = Optional.empty();
@@ -376,7 +379,11 @@ public final class Drive {
                       settings.withinBounds));
             },
             Drive::walkModel);
-    // Any other result is shown by assertHolds.
+    return printedIfHolding(result);
+  }
+
+  /** Prints the seed of a result that holds. Any other result is shown by {@code assertHolds}. */
+  private static Result printedIfHolding(Result result) {
     if (result.verdict() == Verdict.HOLDS && result.warnings().isEmpty()) {
       System.out.println(result);
     }
@@ -435,7 +442,7 @@ public final class Drive {
             design.strict());
     Class<?> test = copied.getClass().getNestHost();
     List<Class<?>> classes = new ArrayList<>(List.of(test));
-    Race.Report report =
+    CallReport report =
         RaceJvms.with(
             test,
             jvm -> {
@@ -451,16 +458,7 @@ public final class Drive {
                 throw new IllegalArgumentException(e.getMessage(), e.getCause());
               }
             });
-    Result result =
-        Result.of(
-            report.assessment(),
-            ModelDrive.title(design, classes.getLast()) + "  " + report.text());
-    if (report.assessment().isWithheld()) {
-      result = result.withMethodsForCodes();
-    } else if (result.verdict() == Verdict.HOLDS && result.warnings().isEmpty()) {
-      System.out.println(result);
-    }
-    return result.mustBeRead();
+    return printedIfHolding(Result.of(ModelDrive.title(design, classes.getLast()), "race", report));
   }
 
   private static Serializable serializable(Object factory) {
@@ -584,20 +582,19 @@ public final class Drive {
     return new ModelDrive(design, () -> factory.apply(empty), settings.seed, settings.stepTimeout);
   }
 
-  private static void walkModel(ModelWalk walk, Settings settings) {
+  private static void walkModel(Walk<?> walk, Settings settings) {
     walk.walk(
-        settings.seed,
-        settings.steps.orElse(DEFAULT_MODEL_CALLS),
-        settings.maxLength.orElse(DEFAULT_WALK_LENGTH));
+        settings.steps.orElse(DEFAULT_MODEL_CALLS), settings.maxLength.orElse(DEFAULT_WALK_LENGTH));
   }
 
   /** Runs a test, with one plan for a TLA+ spec and one for a Java class. */
   private Result execute(
-      String verb, Consumer<Settings> plan, BiConsumer<ModelWalk, Settings> planForModel) {
+      String verb, Consumer<Settings> plan, BiConsumer<Walk<?>, Settings> planForModel) {
     Settings settings = settings(plan);
     if (design.javaModel().isPresent()) {
       return modelDrive(settings)
           .run(
+              verb,
               walk -> planForModel.accept(walk, settings),
               budget(settings),
               settings.onSeparateThread);

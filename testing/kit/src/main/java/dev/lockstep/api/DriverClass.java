@@ -1,12 +1,12 @@
 package dev.lockstep.api;
 
-import dev.lockstep.catalog.internal.Nearest;
 import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.ClosedPackages;
 import dev.lockstep.driver.internal.ObservedValues;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.junit.Calls;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.observation.internal.values.DefinedPlaces;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.names.ActionNames.Operator;
@@ -310,7 +310,7 @@ final class DriverClass {
 
   private static IllegalArgumentException unknown(
       String kind, String name, Collection<String> known) {
-    String hint = Nearest.to(name, known).map(near -> " (did you mean " + near + "?)").orElse("");
+    String hint = Texts.didYouMean(name, known);
     return new IllegalArgumentException(
         "the spec has no %s %s%s; it has %s".formatted(kind, name, hint, String.join(", ", known)));
   }

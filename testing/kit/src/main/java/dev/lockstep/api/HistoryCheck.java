@@ -25,6 +25,7 @@ import dev.lockstep.history.transaction.IsolationLevel;
 import dev.lockstep.history.transaction.Items;
 import dev.lockstep.history.transaction.internal.Anomaly.Order;
 import dev.lockstep.history.workload.internal.WorkloadEngine;
+import dev.lockstep.sequential.internal.JavaObjectModel;
 import dev.lockstep.sequential.internal.SpecModels;
 import dev.lockstep.timeline.internal.HistoryPage;
 import java.lang.ref.Reference;
@@ -96,10 +97,15 @@ public final class HistoryCheck {
         new Budget(
             design.maxStates().orElse(Budget.DEFAULT.configurations()),
             design.timeLimit().orElse(Budget.DEFAULT.time()));
+    boolean isJava = design.javaModel().isPresent();
     return new HistoryCheck(
         design.title(),
-        logs,
-        () -> models.get().request().budget(budget),
+        isJava ? null : logs,
+        () ->
+            (isJava
+                    ? JavaObjectModel.request(() -> ModelDrive.openAlone(design))
+                    : models.get().request())
+                .budget(budget),
         design.strict(),
         design.exceptions());
   }

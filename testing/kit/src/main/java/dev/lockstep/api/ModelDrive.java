@@ -3,19 +3,16 @@ package dev.lockstep.api;
 import dev.lockstep.calls.internal.model.JavaModel;
 import dev.lockstep.calls.internal.model.MethodPairs.Declaration;
 import dev.lockstep.calls.internal.model.ModelSpec;
-import dev.lockstep.calls.internal.model.ModelWalk;
-import dev.lockstep.common.internal.result.Assessment;
-import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.design.internal.Definition;
 import dev.lockstep.driver.internal.CodeThread;
 import dev.lockstep.driver.internal.UnreadFailures;
 import dev.lockstep.kit.internal.Budget;
+import dev.lockstep.race.internal.Walk;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Carries out the tests of a {@link Drive} whose spec is a Java class. */
@@ -45,6 +42,16 @@ record ModelDrive(Definition design, Supplier<?> drivers, long seed, Duration st
     return new ModelSpec(model, factory, driver, ModelDrive::declaration, seed, stepTimeout);
   }
 
+  /** Opens the model for calls that were made without a driver. The caller closes the result. */
+  static ModelSpec openAlone(Definition design) {
+    Optional<Supplier<?>> models = design.javaModel().orElseThrow().factory();
+    Design.require(models.isPresent(), "a history has no driver; give a model to Design.like");
+    Object model = models.orElseThrow().get();
+    ModelSpec.close(model);
+    return new ModelDrive(design, models.orElseThrow(), 0, Drive.DEFAULT_STEP_TIMEOUT)
+        .open(model.getClass());
+  }
+
   private static Object sameClass(Object instance, Class<?> driver) {
     Design.require(
         driver.isInstance(instance),
@@ -70,7 +77,7 @@ record ModelDrive(Definition design, Supplier<?> drivers, long seed, Duration st
   }
 
   /** Runs a test in which one call is made at a time. */
-  Result run(Consumer<ModelWalk> plan, Budget budget, boolean onSeparateThread) {
+  Result run(String verb, Consumer<Walk<?>> plan, Budget budget, boolean onSeparateThread) {
     Design.require(
         design.javaModel().orElseThrow().factory().isPresent(),
         "a class always agrees with itself when one call is made at a time; call race, or give a"
@@ -81,22 +88,10 @@ record ModelDrive(Definition design, Supplier<?> drivers, long seed, Duration st
     try (ModelSpec spec = open(first.getClass());
         CodeThread thread = onSeparateThread ? CodeThread.separate() : CodeThread.ofCaller()) {
       UnreadFailures unread = new UnreadFailures(design.exceptions());
-      ModelWalk walk =
-          new ModelWalk(spec, new ModelWalk.Code(drivers, thread, stepTimeout, unread), budget);
+      Walk<?> walk =
+          new Walk<>(spec, new Walk.Code(drivers, thread, stepTimeout, unread), budget, seed);
       plan.accept(walk);
-      ModelWalk.Report report = walk.report();
-      Assessment assessment = report.assessment().withEffects(design.strict());
-      String text =
-          "%s  %s%s\n%s%s"
-              .formatted(
-                  title(design, first.getClass()),
-                  assessment.toText(TextStyle.PLAIN),
-                  assessment.reasonTag(),
-                  assessment.taggedWarnings().stream()
-                      .map(warning -> "  warning: " + warning + "\n")
-                      .collect(Collectors.joining()),
-                  report.details());
-      return Result.of(assessment, text).withCause(report.cause()).withMethodsForCodes();
+      return Result.of(title(design, first.getClass()), verb, walk.report(design.strict()));
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.lockstep.api;
 
-import dev.lockstep.race.internal.Race;
+import dev.lockstep.race.internal.CallReport;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +25,7 @@ final class RaceJvms {
   private RaceJvms() {}
 
   /** Calls a function with a JVM that has the class path of a test, and may still be starting. */
-  static Race.Report with(Class<?> test, Function<ConcurrentTestJvm, Race.Report> race) {
+  static CallReport with(Class<?> test, Function<ConcurrentTestJvm, CallReport> race) {
     Queue<ConcurrentTestJvm> idle =
         IDLE.computeIfAbsent(test.getClassLoader(), _ -> new ConcurrentLinkedQueue<>());
     ConcurrentTestJvm jvm = idle.poll();

@@ -5,6 +5,8 @@ import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.design.internal.BuildWarnings;
 import dev.lockstep.design.internal.ReportFolder;
+import dev.lockstep.race.internal.CallReport;
+import dev.lockstep.report.internal.RunsPage;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
@@ -73,11 +75,24 @@ public final class Result {
   /** Takes the text of a result, and writes its page unless it holds. The spec must be open. */
   static Result of(
       String title, String verb, dev.lockstep.common.internal.result.Result found, Page page) {
-    Result result = of(found.assessment(), found.text());
-    if (result.verdict() == Verdict.HOLDS) {
-      return result;
+    return of(found.assessment(), found.text()).withPage(title, verb, page);
+  }
+
+  /** Returns the result of a race or of a walk on a Java class, with its page unless it holds. */
+  static Result of(String title, String verb, CallReport report) {
+    return of(report.assessment(), title + "  " + report.text())
+        .withPage(
+            title,
+            verb,
+            file -> RunsPage.write(file, verb, title, Map.of(), List.of(report.shown(title))))
+        .withCause(report.cause());
+  }
+
+  private Result withPage(String title, String verb, Page page) {
+    if (verdict() == Verdict.HOLDS) {
+      return this;
     }
-    result = result.withMethodsForCodes();
+    Result result = withMethodsForCodes();
     Path file = null;
     try {
       file = ReportFolder.newFile(title + "-" + verb, ".html");

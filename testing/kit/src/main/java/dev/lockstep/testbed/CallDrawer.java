@@ -13,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -152,15 +151,12 @@ final class CallDrawer<S> {
   }
 
   private boolean changes(S from, ActionCall call) {
-    return spec.steps(from, call).stream()
-        .anyMatch(step -> !spec.view(step.target()).equals(spec.view(from)));
+    return spec.steps(from, call).stream().anyMatch(step -> !step.target().equals(from));
   }
 
   /** Draws the kind of the call, and then an action, so that one with few arguments is not rare. */
   private ActionCall draw(S from, List<ActionCall> calls) {
-    Map<String, List<ActionCall>> byAction = new LinkedHashMap<>();
-    calls.forEach(call -> byAction.computeIfAbsent(call.name(), _ -> new ArrayList<>()).add(call));
-    List<List<ActionCall>> actions = new ArrayList<>(byAction.values());
+    List<List<ActionCall>> actions = CallSpec.byAction(calls);
     Collections.shuffle(actions, random);
     Predicate<ActionCall> isUpdate = call -> changes(from, call);
     // A call that waits would only time out, and leave an unknown outcome.

@@ -36,6 +36,66 @@ final class JavaModelRaceTest {
 
     result.assertViolated();
     assertThat(result.toString()).contains("Counter like itself  violated", "next || next");
+    assertThat(result.report().orElseThrow()).content().contains("next || next");
+  }
+
+  /** A counter whose methods return nothing. */
+  static class Drain {
+    final AtomicInteger size = new AtomicInteger();
+
+    void add() {
+      size.incrementAndGet();
+    }
+
+    void drop() {
+      size.updateAndGet(old -> Math.max(0, old - 1));
+    }
+  }
+
+  static class RacyDrain extends Drain {
+    @Override
+    void drop() {
+      if (size.get() > 0 && size.decrementAndGet() < 0) {
+        throw new IllegalStateException("empty");
+      }
+    }
+  }
+
+  static class SizedDrain extends Drain {
+    int size() {
+      return size.get();
+    }
+  }
+
+  static class PlainTally {
+    int count;
+
+    void add() {
+      count++;
+    }
+  }
+
+  static class UnsharedDrain {
+    void add() {
+      new Drain().add();
+    }
+  }
+
+  @Test
+  void void_methods_hold_only_if_nothing_else_could_have_been_compared() {
+    Result fixed = race(Design.likeItself(), Drain::new);
+
+    fixed.assertHolds();
+    assertThat(fixed.toString()).contains("checked only that each call returns");
+    race(Design.likeItself(), RacyDrain::new).assertViolated();
+    for (Result doubtful :
+        List.of(
+            race(Design.likeItself("add", "drop"), SizedDrain::new),
+            race(Design.like(SizedDrain::new), Drain::new),
+            race(Design.likeItself(), PlainTally::new),
+            race(Design.likeItself(), UnsharedDrain::new))) {
+      assertThat(doubtful.reasonCode()).contains("nothing-observed");
+    }
   }
 
   static final class Key implements Serializable {}

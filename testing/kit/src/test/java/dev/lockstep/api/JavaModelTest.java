@@ -9,6 +9,8 @@ import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.spec.ActionCall;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,6 +40,7 @@ import net.jqwik.api.Arbitraries;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests code against a Java class as the spec, one call at a time. */
 // Lockstep calls the methods by reflection, and LinkedList is a second implementation to test.
@@ -84,7 +87,10 @@ final class JavaModelTest {
 
     result.assertViolated();
     String text = result.toString();
-    assertThat(text).contains("(seed 0)", "The code differs from the model at poll");
+    assertThat(text)
+        .contains(
+            " calls, seed 0)", "The code differs from the model at poll", "poll can only return");
+    assertThat(result.report().orElseThrow()).content().contains("differs from the model at poll");
     String[] script =
         Pattern.compile("\"([^\"]*)\"")
             .matcher(text.substring(text.indexOf(".replay(")))
@@ -147,7 +153,7 @@ final class JavaModelTest {
     assertThat(
             walk(queue.withArguments("add", Arrays.asList(1, null)), () -> new LinkedList<>())
                 .toString())
-        .contains("violated", "add(null)", "true", "threw NullPointerException");
+        .contains("violated", "add(null): true", "can only throw NullPointerException");
   }
 
   @Test
@@ -428,6 +434,55 @@ final class JavaModelTest {
           .isNotEqualTo(after(spec, "touch(1); touch(2)"));
       assertThat(after(spec, "advance")).isNotEqualTo(after(spec, "advance; advance"));
     }
+  }
+
+  /**
+   * Checks calls that were made one after the other, each given as a name, a value and a response.
+   */
+  private static Result check(Design design, Path folder, String... calls) throws IOException {
+    StringBuilder log = new StringBuilder();
+    String line = "{\"process\":%d,\"type\":\"%s\",\"f\":\"%s\",\"value\":%s}\n";
+    for (int i = 0; i < calls.length; i++) {
+      String[] parts = calls[i].replace('\'', '"').split(" ", 3);
+      log.append(line.formatted(i, "invoke", parts[0], parts[1]));
+      log.append(parts.length < 3 ? "" : line.formatted(i, "ok", parts[0], parts[2]));
+    }
+    return design.checkHistory(Files.writeString(folder.resolve("history.ndjson"), log));
+  }
+
+  @Test
+  void a_history_is_checked_against_the_methods_of_the_model(@TempDir Path folder)
+      throws IOException {
+    Design queue = Design.like(LinkedList::new, "offer", "poll", "pop", "clear");
+    Design map = Design.like(TreeMap::new, "put", "values");
+
+    check(queue, folder, "offer 70 true", "offer [null] true", "poll null 70", "pop null null")
+        .assertHolds();
+    check(queue, folder, "offer 'x'", "poll null 'x'", "clear null null", "poll null null")
+        .assertHolds();
+    check(queue, folder, "pop null 'threw NoSuchElementException'").assertHolds();
+    check(map, folder, "put [1,'a'] null", "put [2,'b'] null", "values null ['b','a']")
+        .assertHolds();
+    check(map, folder, "put [1,'a'] null", "put [2,'a'] null", "values null ['a']")
+        .assertViolated();
+    check(queue, folder, "offer 1 true", "offer 2 true", "poll null 2").assertViolated();
+    check(queue, folder, "offer 1 false").assertViolated();
+    check(queue, folder, "pop null null").assertViolated();
+    assertRefused(
+        () -> check(queue, folder, "poll null null", "peek null 1"), "ndjson:3", "peek is no call");
+    assertRefused(() -> check(Design.likeItself(), folder, "poll null 1"), "give a model");
+  }
+
+  @Test
+  void a_recorded_history_is_checked_against_the_model() {
+    Design.like(ArrayDeque::new, "offer", "poll")
+        .histories()
+        .record(
+            history -> {
+              history.call("offer", 5, () -> true);
+              history.call("poll", null, () -> 6);
+            })
+        .assertViolated();
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,15 @@ public interface CallSpec<S> extends AutoCloseable {
 
   /** Returns the calls that are worth making in a state, enabled or not, in a fixed order. */
   List<ActionCall> calls(S state);
+
+  /** Groups calls by their actions, and keeps their order. */
+  static List<List<ActionCall>> byAction(List<ActionCall> calls) {
+    Map<String, List<ActionCall>> groups = new LinkedHashMap<>();
+    for (ActionCall call : calls) {
+      groups.computeIfAbsent(call.name(), _ -> new ArrayList<>()).add(call);
+    }
+    return new ArrayList<>(groups.values());
+  }
 
   /** Returns the names of the calls of all states. */
   default Set<String> actions() {
@@ -113,12 +123,9 @@ public interface CallSpec<S> extends AutoCloseable {
     return true;
   }
 
-  /**
-   * Returns an object that is equal for states which are likely to behave alike. It only guides the
-   * choice of calls, so no verdict rests on it.
-   */
-  default Object view(S state) {
-    return state;
+  /** Returns whether the spec has no variable and no result that a driver could show. */
+  default boolean hasOnlyVoidMethods() {
+    return false;
   }
 
   /** Returns the warnings about the spec and the driver, which apply to every check. */

@@ -122,7 +122,7 @@ public final class Definition {
       throw new IllegalArgumentException(
           use
               + " needs a TLA+ spec, from Design.of. A Java class as the spec works with walk,"
-              + " drive, race and the clients of a test bed");
+              + " drive, race, histories and the clients of a test bed");
     }
   }
 

@@ -1,10 +1,12 @@
 package dev.lockstep.kit.internal;
 
+import dev.lockstep.catalog.internal.Nearest;
 import dev.lockstep.diagram.internal.Changes;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.tlc.internal.spec.Conjunct;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +25,11 @@ public final class Texts {
   /** Returns {@code text}, which must not be empty, with its first letter in upper case. */
   public static String capitalize(String text) {
     return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+
+  /** Returns a hint in parentheses if a known name is close to a misspelt one, or else nothing. */
+  public static String didYouMean(String name, Collection<String> known) {
+    return Nearest.to(name, known).map(near -> " (did you mean " + near + "?)").orElse("");
   }
 
   /** Returns indented lines that show a false guard of the spec and the reasons why it is false. */

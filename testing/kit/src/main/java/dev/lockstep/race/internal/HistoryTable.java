@@ -6,6 +6,7 @@ import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.trace.internal.LoggedValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,9 +35,10 @@ final class HistoryTable {
       }
     }
     List<String> lines = new ArrayList<>();
-    addSection(lines, "before", calls(history, Scenario.BEFORE));
+    addSection(lines, threads == 0 ? "calls" : "before", calls(history, Scenario.BEFORE));
     addSection(lines, "", columns(rows, threads));
-    addSection(lines, "after", calls(history, Scenario.AFTER));
+    addSection(
+        lines, threads == 0 && !lines.isEmpty() ? "" : "after", calls(history, Scenario.AFTER));
     addSection(
         lines,
         "final",
@@ -93,16 +95,19 @@ final class HistoryTable {
           && !possible.isEmpty()
           && possible.size() <= MAX_SHOWN_OUTCOMES
           && possible.stream().noneMatch(outcome -> resembles(outcome, entry.outcome()))) {
-        return "%s In the spec, %s can only %s."
-            .formatted(
-                text,
-                entry.call(),
-                possible.stream().map(HistoryTable::verb).collect(Collectors.joining(" or ")));
+        return text + " " + possible(entry.call(), possible);
       }
     }
     return history.entries().stream().allMatch(Entry::hasEnded)
         ? text
         : text + " A call may stay blocked only if the spec disables it in the end.";
+  }
+
+  /** Returns the sentence that names all outcomes of a call in the spec. */
+  static String possible(Object call, Collection<Outcome> outcomes) {
+    return "In the spec, %s can only %s."
+        .formatted(
+            call, outcomes.stream().map(HistoryTable::verb).collect(Collectors.joining(" or ")));
   }
 
   private static String verb(Outcome outcome) {

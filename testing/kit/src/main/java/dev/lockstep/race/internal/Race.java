@@ -1,11 +1,10 @@
 package dev.lockstep.race.internal;
 
 import dev.lockstep.calls.internal.CallSpec;
-import dev.lockstep.catalog.internal.Nearest;
-import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.race.internal.ScheduleSearch.Suspect;
 import dev.lockstep.scheduler.internal.explore.Exploration;
 import dev.lockstep.scheduler.internal.explore.Finding;
@@ -13,7 +12,6 @@ import dev.lockstep.scheduler.internal.run.RunOptions;
 import dev.lockstep.scheduler.internal.run.RunResult;
 import dev.lockstep.scheduler.internal.run.Serialization;
 import dev.lockstep.scheduler.internal.run.Task;
-import dev.lockstep.tlc.Verdict;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,8 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
-import java.util.stream.Collectors;
 
 /** One test of a driver with threads. This class is not thread-safe. */
 public final class Race<S> {
@@ -44,9 +42,6 @@ public final class Race<S> {
     /** Returns the names of the libraries, besides the JDK, that could not be preempted. */
     List<String> librariesWithoutPoints();
   }
-
-  /** The verdict of a race, and its explanation. */
-  public record Report(Assessment assessment, String text) {}
 
   private final CallSpec<S> spec;
   private final RaceRequest request;
@@ -68,7 +63,7 @@ public final class Race<S> {
     this.spec = spec;
     this.request = request;
     this.jvm = jvm;
-    this.coverage = new RaceCoverage(request.exceptions());
+    this.coverage = new RaceCoverage(request.exceptions(), spec.hasOnlyVoidMethods());
   }
 
   /**
@@ -76,7 +71,7 @@ public final class Race<S> {
    *
    * @throws IllegalArgumentException if the driver or the given scenario does not fit the spec
    */
-  public Report run() {
+  public CallReport run() {
     request.exclusive().forEach(group -> requireKnown(group, spec.actions()));
     if (!request.script().isEmpty()) {
       return replay(Scenario.parse(request.script(), spec.modelValues()));
@@ -145,7 +140,7 @@ public final class Race<S> {
         + (1 + conflicts / 4) * (calls - 1);
   }
 
-  private Report replay(Scenario scenario) {
+  private CallReport replay(Scenario scenario) {
     if (scenario.start() < 0 || scenario.start() >= spec.initialStates().size()) {
       throw new IllegalArgumentException(
           "the spec has no initial state #" + (scenario.start() + 1));
@@ -165,12 +160,7 @@ public final class Race<S> {
       if (!actions.contains(name)) {
         throw new IllegalArgumentException(
             "oneThread names %s%s, but the calls are %s"
-                .formatted(
-                    name,
-                    Nearest.to(name, actions)
-                        .map(near -> " (did you mean " + near + "?)")
-                        .orElse(""),
-                    String.join(", ", actions)));
+                .formatted(name, Texts.didYouMean(name, actions), String.join(", ", actions)));
       }
     }
   }
@@ -187,86 +177,90 @@ public final class Race<S> {
     return suspect;
   }
 
-  private Report withoutFailure(Set<String> actions) {
+  private CallReport withoutFailure(Set<String> actions) {
     List<Diagnostic> warnings = new ArrayList<>(coverage.warnings(actions));
     warnings.addAll(spec.warnings());
-    Assessment assessment =
-        hasTimeLeft()
-            ? Assessment.of(Verdict.HOLDS, warnings).withEffects(request.strict())
-            : new Assessment(
-                Verdict.INCONCLUSIVE,
-                Optional.of(
-                    ResultCode.BUDGET_EXHAUSTED.with(
-                        "the time ran out; raise it with Design.withTimeLimit, or run fewer"
-                            + " schedules")),
-                warnings);
+    Diagnostic late =
+        ResultCode.BUDGET_EXHAUSTED.with(
+            "the time ran out; raise it with Design.withTimeLimit, or run fewer schedules");
     List<String> libraries = new ArrayList<>(List.of("the JDK"));
     libraries.addAll(jvm.librariesWithoutPoints());
-    return new Report(
-        assessment,
-        heading(assessment)
-            + "\n"
-            + coverage.describe()
-            + "\nnot preempted: "
-            + String.join(", ", libraries)
-            + warnings.stream()
-                .map(warning -> "\nwarning: " + warning.tagged())
-                .collect(Collectors.joining()));
+    return CallReport.withoutFailure(
+        hasTimeLeft() ? Optional.empty() : Optional.of(late),
+        warnings,
+        request.strict(),
+        scope(),
+        List.of(coverage.describe(), "not preempted: " + String.join(", ", libraries)));
   }
 
   /** Shrinks a suspect, and lets an exploration confirm it with fresh classes. */
-  private Report report(Suspect first, boolean shrinks) {
+  private CallReport report(Suspect first, boolean shrinks) {
     boolean isDoubtful =
         first.result().ending() == RunResult.Ending.ESCAPED
             || first.result().ending() == RunResult.Ending.STEP_LIMIT
             || first.result().fastForwarded();
-    Suspect suspect = shrinks && !isDoubtful ? new ScenarioShrinker(this, first).shrink() : first;
+    Suspect suspect = shrinks && !isDoubtful ? shrink(first) : first;
     String misfit = suspect.runs().misfit(suspect.result());
     if (!misfit.isEmpty() && suspect.options().surveyed() && !suspect.options().staleReads()) {
       // The driver also has this value if no thread is preempted.
       throw new IllegalArgumentException(misfit);
     }
-    Optional<Finding> confirmed = Exploration.confirm(suspect.runs(), suspect.options());
-    Assessment assessment =
-        confirmed
-            .map(Finding::assessment)
-            .orElseGet(
-                () ->
-                    new Assessment(
-                        Verdict.INCONCLUSIVE,
-                        Optional.of(
-                            ResultCode.UNREPEATABLE_FAILURE.with(
-                                "a schedule failed, but not when its classes were loaded again."
-                                    + " Earlier drivers leave something behind, such as a file or a"
-                                    + " system property")),
-                        List.of()));
-    return new Report(
-        assessment,
-        (confirmed.isPresent()
-                ? TextFormats.word(assessment.verdict()) + scope()
-                : heading(assessment))
-            + confirmed.map(found -> details(found, assessment)).orElse("")
-            + "\n\nTo repeat this scenario, call this on the design:\n  .driver(...)"
-            + (request.seed() == 0 ? "" : ".seed(" + request.seed() + "L)")
-            + ".race("
-            + suspect.runs().scenario().toJava()
-            + ").assertHolds();");
+    String repetition =
+        "\n\nTo repeat this scenario, call this on the design:\n  .driver(...)%s.race(%s).assertHolds();"
+            .formatted(
+                request.seed() == 0 ? "" : ".seed(" + request.seed() + "L)",
+                suspect.runs().scenario().toJava());
+    Finding found = Exploration.confirm(suspect.runs(), suspect.options()).orElse(null);
+    if (found == null) {
+      Diagnostic reason =
+          ResultCode.UNREPEATABLE_FAILURE.with(
+              "a schedule failed, but not when its classes were loaded again. Earlier drivers leave"
+                  + " something behind, such as a file or a system property");
+      return CallReport.withoutFailure(
+          Optional.of(reason),
+          List.of(),
+          request.strict(),
+          scope(),
+          List.of(repetition.substring(1)));
+    }
+    // The first line of a finding names a seed that means nothing to the user of a race.
+    String text =
+        "%s (%s)%s%s"
+            .formatted(
+                TextFormats.word(found.verdict()),
+                scope(),
+                found.assessment().reasonTag(),
+                found.text().substring(found.text().indexOf('\n')));
+    return new CallReport(found.assessment(), text + repetition, null);
   }
 
-  /** Returns a finding without its first line, whose seed means nothing to the user of a race. */
-  private static String details(Finding found, Assessment assessment) {
-    return assessment.reasonTag() + found.text().substring(found.text().indexOf('\n'));
+  private Suspect shrink(Suspect first) {
+    List<Suspect> failures = new ArrayList<>(List.of(first));
+    Function<Scenario, Optional<Scenario>> attempt =
+        smaller -> {
+          Optional<Suspect> found = retry(smaller, failures);
+          found.ifPresent(failures::add);
+          return found.map(_ -> smaller);
+        };
+    new ScenarioShrinker(first.runs().scenario(), attempt, () -> !hasTimeLeft()).shrink();
+    return failures.getLast();
   }
 
-  private String heading(Assessment assessment) {
-    return TextFormats.word(assessment.verdict())
-        + scope()
-        + assessment.reason().map(reason -> ": " + reason.text()).orElse("")
-        + assessment.reasonTag();
+  /** Searches a smaller scenario for a failure like the earlier ones. */
+  private Optional<Suspect> retry(Scenario smaller, List<Suspect> failures) {
+    if (!orders(smaller).problem().isEmpty()) {
+      return Optional.empty();
+    }
+    // A failure that was once hard to find may be as hard to find again.
+    int effort = 2 * failures.stream().mapToInt(Suspect::position).max().orElseThrow();
+    Suspect first = failures.getFirst();
+    return search(smaller, first.options().staleReads())
+        .run((conflicts, others) -> Math.max(conflicts + 2 * others + 8, effort))
+        .filter(found -> found.result().ending() == first.result().ending());
   }
 
   private String scope() {
-    return " (%s of %s%s, seed %d)"
+    return "%s of %s%s, seed %d"
         .formatted(
             TextFormats.count(schedules, "schedule"),
             TextFormats.count(tried.size(), "scenario"),
@@ -274,7 +268,7 @@ public final class Race<S> {
             request.seed());
   }
 
-  ScheduleSearch search(Scenario scenario, boolean staleReads) {
+  private ScheduleSearch search(Scenario scenario, boolean staleReads) {
     byte[] program =
         programs.computeIfAbsent(
             scenario.start(),

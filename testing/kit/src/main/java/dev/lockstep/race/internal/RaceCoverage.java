@@ -27,6 +27,7 @@ final class RaceCoverage {
   private final Set<String> raced = new TreeSet<>();
   private final Set<List<String>> pairs = new HashSet<>();
   private final DeclaredExceptions declared;
+  private final boolean hasOnlyVoidMethods;
   private boolean hasOverlap;
   private boolean hasComparison;
   private boolean hasConflict;
@@ -36,7 +37,8 @@ final class RaceCoverage {
 
   private boolean hasVariation;
 
-  RaceCoverage(DeclaredExceptions declared) {
+  RaceCoverage(DeclaredExceptions declared, boolean hasOnlyVoidMethods) {
+    this.hasOnlyVoidMethods = hasOnlyVoidMethods;
     this.declared = declared;
   }
 
@@ -96,9 +98,22 @@ final class RaceCoverage {
     int shown = Math.min(missing.size(), MAX_SHOWN_PAIRS);
     return "called in threads: "
         + String.join(", ", raced)
+        + (hasComparison
+            ? ""
+            : "\nchecked only that each call returns, and neither throws nor hangs")
         + (shown == 0 ? "" : "\nnever called at once: ")
         + String.join(", ", missing.subList(0, shown))
         + (shown == missing.size() ? "" : ", and " + (missing.size() - shown) + " more");
+  }
+
+  /**
+   * Returns whether it says something that all calls have returned. It does if the spec has nothing
+   * else to compare, and the threads have met. Only results can show that a data race is harmless.
+   */
+  private boolean isReturningEnough() {
+    return hasOnlyVoidMethods
+        && hasConflict
+        && ofRuns.values().stream().noneMatch(warning -> warning.is(ResultCode.DATA_RACE));
   }
 
   boolean hasOverlap() {
@@ -121,7 +136,7 @@ final class RaceCoverage {
                   : "no two calls have overlapped, because the scheduler found no place to preempt"
                       + " the code. It does not preempt the classes of the JDK, so race a class"
                       + " of your own or of a library"));
-    } else if (!hasComparison) {
+    } else if (!hasComparison && !isReturningEnough()) {
       warnings.add(
           ResultCode.NOTHING_OBSERVED.with(
               "no call has returned a value or refused its step, and the driver shows no variable,"

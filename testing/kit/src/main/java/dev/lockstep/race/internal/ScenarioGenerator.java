@@ -6,7 +6,6 @@ import dev.lockstep.tlc.internal.spec.ActionCall;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,7 +157,7 @@ final class ScenarioGenerator<S> {
         List.of(
             !firstAlone.outcome().equals(firstLate.outcome()),
             !secondAlone.outcome().equals(secondLate.outcome()),
-            !spec.view(firstLate.target()).equals(spec.view(secondLate.target())));
+            !firstLate.target().equals(secondLate.target()));
     boolean sharesArgument =
         !first.arguments().isEmpty()
             && !second.arguments().isEmpty()
@@ -183,8 +182,7 @@ final class ScenarioGenerator<S> {
       return new Effect<>(Outcome.REFUSED, state, false);
     }
     CallSpec.Step<S> step = any(steps);
-    return new Effect<>(
-        step.outcome(), step.target(), !spec.view(step.target()).equals(spec.view(state)));
+    return new Effect<>(step.outcome(), step.target(), !step.target().equals(state));
   }
 
   private static List<List<ActionCall>> repeated(Pair core, String pattern) {
@@ -246,13 +244,13 @@ final class ScenarioGenerator<S> {
         compared.add(any(orders.states()));
       }
       compared.add(prefix.state());
-      Object view = spec.view(compared.getFirst());
+      S state = compared.getFirst();
       ActionCall call =
           cheapest(
-              offer(compared.getFirst()),
+              offer(state),
               each ->
-                  asked.contains(List.of(view, each)) ? Integer.MAX_VALUE : cost(compared, each));
-      if (call != null && asked.add(List.of(view, call)) && orders.tryThen(Scenario.AFTER, call)) {
+                  asked.contains(List.of(state, each)) ? Integer.MAX_VALUE : cost(compared, each));
+      if (call != null && asked.add(List.of(state, call)) && orders.tryThen(Scenario.AFTER, call)) {
         after.add(call);
       }
     }
@@ -283,11 +281,7 @@ final class ScenarioGenerator<S> {
   }
 
   private Offer offer(S state) {
-    Map<String, List<ActionCall>> groups = new LinkedHashMap<>();
-    for (ActionCall call : spec.calls(state)) {
-      groups.computeIfAbsent(call.name(), _ -> new ArrayList<>()).add(call);
-    }
-    return new Offer(List.copyOf(groups.values()));
+    return new Offer(CallSpec.byAction(spec.calls(state)));
   }
 
   /** Draws the action first, so that one with many arguments does not crowd out the others. */

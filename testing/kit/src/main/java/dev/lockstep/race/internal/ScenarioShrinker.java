@@ -2,46 +2,52 @@ package dev.lockstep.race.internal;
 
 import dev.lockstep.common.internal.DeltaDebugging;
 import dev.lockstep.race.internal.Scenario.Placed;
-import dev.lockstep.race.internal.ScheduleSearch.Suspect;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
- * Removes calls from a failing scenario, and moves calls out of its threads, as long as some
- * schedule still fails. This class is not thread-safe.
+ * Removes calls from a failing scenario, and moves calls out of its threads, as long as it still
+ * fails. Unless the time runs out, every scenario that lacks one call of the result has been tried.
+ * This class is not thread-safe.
  */
 final class ScenarioShrinker {
-  /** The limit on the schedules of all attempts together. */
-  private static final int MAX_SCHEDULES = 10_000;
-
-  private final Race<?> race;
+  private final Function<Scenario, Optional<Scenario>> attempt;
+  private final BooleanSupplier isOver;
   private final Set<Scenario> tried = new HashSet<>();
-  private Suspect best;
-  private int schedules;
+  private Scenario best;
 
-  ScenarioShrinker(Race<?> race, Suspect suspect) {
-    this.race = race;
-    this.best = suspect;
+  /**
+   * Prepares the search.
+   *
+   * @param attempt runs a scenario, and returns its calls up to the failure, if it fails
+   */
+  ScenarioShrinker(
+      Scenario failed, Function<Scenario, Optional<Scenario>> attempt, BooleanSupplier isOver) {
+    this.best = failed;
+    this.attempt = attempt;
+    this.isOver = isOver;
   }
 
-  Suspect shrink() {
+  /** Makes attempts, of which the last one that fails is the smallest. */
+  void shrink() {
     do {
       // Two calls may go only together, such as an insertion and the removal of its element.
       var _ =
-          new DeltaDebugging(2, this::isOver)
+          new DeltaDebugging(2, isOver)
               .<Placed, RuntimeException, RuntimeException>minimal(
-                  best.runs().scenario().calls(),
-                  (fewer, _) -> fails(fewer) ? Optional.of(fewer) : Optional.empty());
+                  best.calls(),
+                  (fewer, _) -> fails(fewer) ? Optional.of(best.calls()) : Optional.empty());
     } while (moveOut());
-    return best;
   }
 
   /** Moves the first call of a thread before all threads, or its last call after them. */
   private boolean moveOut() {
-    List<Placed> calls = best.runs().scenario().calls();
+    List<Placed> calls = best.calls();
     for (int i = 0; i < calls.size(); i++) {
       int thread = calls.get(i).thread();
       boolean isFirst = i == 0 || calls.get(i - 1).thread() != thread;
@@ -62,22 +68,10 @@ final class ScenarioShrinker {
   }
 
   private boolean fails(List<Placed> calls) {
-    Scenario scenario = Scenario.of(best.runs().scenario().start(), calls);
-    if (isOver() || !tried.add(scenario) || !race.orders(scenario).problem().isEmpty()) {
-      return false;
-    }
-    ScheduleSearch search = race.search(scenario, best.options().staleReads());
-    // A failure that was hard to find may be as hard to find again.
-    Optional<Suspect> found =
-        search.run(
-            (conflicts, others) -> Math.max(conflicts + 2 * others + 8, 2 * best.position()));
-    schedules += search.schedules();
-    found = found.filter(other -> other.result().ending() == best.result().ending());
-    best = found.orElse(best);
-    return found.isPresent();
-  }
-
-  private boolean isOver() {
-    return schedules > MAX_SCHEDULES || !race.hasTimeLeft();
+    Scenario scenario = Scenario.of(best.start(), calls);
+    Optional<Scenario> failed =
+        isOver.getAsBoolean() || !tried.add(scenario) ? Optional.empty() : attempt.apply(scenario);
+    best = failed.orElse(best);
+    return failed.isPresent();
   }
 }

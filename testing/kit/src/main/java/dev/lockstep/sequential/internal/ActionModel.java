@@ -124,15 +124,8 @@ final class ActionModel implements ObjectModel<State> {
     return Objects.requireNonNull(spec.actions().get(action)).size();
   }
 
-  /** Converts the elements of a list, or a single value. Null stands for no value. */
   private List<LoggedValue> loggedList(Value value) {
-    List<LoggedValue> all = new ArrayList<>();
-    if (value instanceof Value.Sequence(List<Value> elements)) {
-      elements.forEach(element -> all.add(logged(element)));
-    } else if (!value.isNil()) {
-      all.add(logged(value));
-    }
-    return all;
+    return new ArrayList<>(values.listOf(value).stream().map(LoggedValue::of).toList());
   }
 
   private LoggedValue logged(Value value) {

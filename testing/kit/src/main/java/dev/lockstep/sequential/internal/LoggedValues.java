@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 
 /** Converts the values of a history to TLA+ values. Instances are immutable and thread-safe. */
 record LoggedValues(Set<String> modelValues) {
@@ -39,6 +38,14 @@ record LoggedValues(Set<String> modelValues) {
                   + " is not a 32-bit integer, and a spec has no other numbers; log it as a"
                   + " string");
     };
+  }
+
+  /** Converts the elements of a list, or a single value. Null stands for no value. */
+  List<TlaValue> listOf(Value value) {
+    if (value instanceof Value.Sequence(List<Value> elements)) {
+      return elements.stream().map(this::of).toList();
+    }
+    return value.isNil() ? List.of() : List.of(of(value));
   }
 
   private TlaValue ofWord(Value.Word word) {
@@ -80,10 +87,17 @@ record LoggedValues(Set<String> modelValues) {
    * matches a TLA+ string even if a model value has the same name.
    */
   static boolean matches(TlaValue answer, TlaValue result) {
+    return matches(answer, result, /* ignoresOrder= */ false);
+  }
+
+  /** Works like {@link #matches(TlaValue, TlaValue)}, and may compare a sequence as a bag. */
+  static boolean matches(TlaValue answer, TlaValue result, boolean ignoresOrder) {
     if (answer.equals(result) || asText(answer).equals(result)) {
       return true;
     }
-    if (result instanceof TlaValue.SetOf(SortedSet<TlaValue> set)) {
+    if (result instanceof TlaValue.SetOf
+        || (ignoresOrder && result instanceof TlaValue.SequenceOf)) {
+      Collection<TlaValue> set = ValueParts.elements(result);
       return answer instanceof TlaValue.SequenceOf(List<TlaValue> list)
           && list.size() == set.size()
           && BipartiteMatching.isPerfect(byName(list), byName(set), LoggedValues::matches);

@@ -1,4 +1,4 @@
-/** Uses a TLA+ module as the sequential model that histories of clients are checked against. */
+/** Uses a TLA+ module or a Java class as the sequential model for histories of clients. */
 @NullMarked
 package dev.lockstep.sequential.internal;
 

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param opaque the arguments whose content cannot be copied, which are numbered instead
  */
-record JavaValues(List<Object> opaque) implements Serializable {
-  static final String NULL = "null";
+public record JavaValues(List<Object> opaque) implements Serializable {
+  /** The copy of null. */
+  public static final TlaValue.ModelValue NULL = new TlaValue.ModelValue("null");
 
   private static final int MAX_DEPTH = 100;
 
@@ -54,7 +55,7 @@ record JavaValues(List<Object> opaque) implements Serializable {
       return TlaValue.of(JavaModel.nameOf(opaque.get(index).getClass()) + "#" + (index + 1));
     }
     return switch (value) {
-      case null -> new TlaValue.ModelValue(NULL);
+      case null -> NULL;
       case Integer number -> TlaValue.of(number);
       case Boolean truth -> TlaValue.of(truth);
       case CharSequence text -> TlaValue.of(text.toString());

@@ -103,7 +103,9 @@ final class MethodCaller implements Caller {
       Map<TlaValue, @Nullable Object> objects = method.target.objects.get(i);
       try {
         arguments[i] =
-            objects.containsKey(value) ? objects.get(value) : method.parameters.get(i).apply(value);
+            objects.containsKey(value) || value.equals(JavaValues.NULL)
+                ? objects.get(value)
+                : method.parameters.get(i).apply(value);
       } catch (RuntimeException e) {
         throw new AdapterException(
             "parameter %d cannot receive the value in %s: %s"

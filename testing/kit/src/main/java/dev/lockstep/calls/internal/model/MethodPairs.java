@@ -3,7 +3,7 @@ package dev.lockstep.calls.internal.model;
 import static dev.lockstep.calls.internal.model.JavaModel.boxed;
 import static dev.lockstep.calls.internal.model.JavaModel.nameOf;
 
-import dev.lockstep.catalog.internal.Nearest;
+import dev.lockstep.kit.internal.Texts;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,6 +89,12 @@ public final class MethodPairs {
     return List.copyOf(pairs.values());
   }
 
+  /** Returns whether no method of the model has a result, even among those that are not called. */
+  boolean isModelVoid() {
+    return ofModel.stream()
+        .allMatch(each -> each.result() == void.class || NO_OPERATIONS.contains(each.toString()));
+  }
+
   private List<MethodSignature> unnamed() {
     List<MethodSignature> annotated =
         ofDriver.stream().filter(method -> declaration(method).isPresent()).toList();
@@ -115,11 +121,7 @@ public final class MethodPairs {
               .map(name.contains("(") ? Object::toString : MethodSignature::name)
               .toList();
       throw new IllegalArgumentException(
-          "%s has no method %s%s"
-              .formatted(
-                  nameOf(type),
-                  name,
-                  Nearest.to(name, known).map(near -> " (did you mean " + near + "?)").orElse("")));
+          "%s has no method %s%s".formatted(nameOf(type), name, Texts.didYouMean(name, known)));
     }
     return found;
   }

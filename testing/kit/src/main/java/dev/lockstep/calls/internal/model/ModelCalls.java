@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class ModelCalls {
   /** A method with all its calls. */
   record Operation(
-      String signature, Declaration declared, boolean blocks, List<ActionCall> calls) {}
+      String signature,
+      Declaration declared,
+      boolean blocks,
+      boolean ignoresOrder,
+      List<ActionCall> calls) {}
 
   private final Map<String, Operation> operations = new LinkedHashMap<>();
   private final Map<String, Target> inCode = new HashMap<>();
@@ -52,9 +56,10 @@ final class ModelCalls {
               .toList();
       String key = MethodCaller.operation(calls.getFirst());
       boolean blocks = pair.declared().blocks() || blocking.contains(pair);
-      operations.put(key, new Operation(pair.code().toString(), pair.declared(), blocks, calls));
       boolean comparesResult = pair.code().result() != void.class;
       boolean ignoresOrder = pair.model().result() == Collection.class;
+      operations.put(
+          key, new Operation(pair.code().toString(), pair.declared(), blocks, ignoresOrder, calls));
       inCode.put(key, new Target(pair.code().key(), comparesResult, ignoresOrder, objects));
       inModel.put(key, new Target(pair.model().key(), comparesResult, ignoresOrder, objects));
     }

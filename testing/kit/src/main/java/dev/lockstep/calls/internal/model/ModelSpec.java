@@ -74,6 +74,7 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
    */
   private final boolean isPure;
 
+  private final boolean hasOnlyVoidMethods;
   private final ModelCalls calls;
   private final List<ActionCall> allCalls;
   private final MethodCaller caller;
@@ -118,9 +119,9 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
       this.name = JavaModel.nameOf(type);
       this.isPure =
           type != driver && StateFingerprints.fieldsOf(type).filter(List::isEmpty).isPresent();
-      this.calls =
-          new ModelCalls(
-              model, new MethodPairs(driver, type, annotations).select(model.methods()), seed);
+      MethodPairs pairs = new MethodPairs(driver, type, annotations);
+      this.hasOnlyVoidMethods = pairs.isModelVoid();
+      this.calls = new ModelCalls(model, pairs.select(model.methods()), seed);
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -128,14 +129,6 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
     this.allCalls = calls.operations().stream().flatMap(each -> each.calls().stream()).toList();
     this.caller = calls.callerOfModel();
     fingerprint().ifPresent(fingerprint -> known.put(fingerprint, start));
-  }
-
-  List<Operation> operations() {
-    return calls.operations();
-  }
-
-  Operation operation(ActionCall call) {
-    return calls.operation(call);
   }
 
   @Override
@@ -311,6 +304,11 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
     return calls.operation(call).declared().isQuery();
   }
 
+  /** Returns whether the model declares the result of a call as a collection in any order. */
+  public boolean ignoresOrder(ActionCall call) {
+    return calls.operation(call).ignoresOrder();
+  }
+
   @Override
   public boolean blocks(ActionCall call) {
     return true;
@@ -321,10 +319,15 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
     return calls.operation(call).declared().onlyIfAllowed();
   }
 
+  @Override
+  public boolean hasOnlyVoidMethods() {
+    return hasOnlyVoidMethods;
+  }
+
   /** Returns warnings about methods that have never returned, or that cannot show anything. */
   @Override
   public List<Diagnostic> warnings() {
-    List<String> methods = operations().stream().map(Operation::signature).toList();
+    List<String> methods = calls.operations().stream().map(Operation::signature).toList();
     List<Diagnostic> warnings = new ArrayList<>();
     for (String method : methods) {
       if (failed.containsKey(method) && !returned.contains(method)) {
@@ -357,7 +360,7 @@ public final class ModelSpec implements CallSpec<ModelSpec.State> {
 
   @Override
   public Set<String> modelValues() {
-    return Set.of(JavaValues.NULL);
+    return Set.of(JavaValues.NULL.name());
   }
 
   @Override

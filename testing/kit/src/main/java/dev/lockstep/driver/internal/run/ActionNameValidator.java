@@ -1,8 +1,8 @@
 package dev.lockstep.driver.internal.run;
 
-import dev.lockstep.catalog.internal.Nearest;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.contract.DriverException;
+import dev.lockstep.kit.internal.Texts;
 import java.util.Collection;
 import java.util.Set;
 
@@ -22,10 +22,7 @@ final class ActionNameValidator {
     for (String action : actions) {
       if (!known.contains(action)) {
         throw new DriverException(
-            where
-                + ": the spec has no action "
-                + action
-                + Nearest.to(action, known).map(near -> " (did you mean " + near + "?)").orElse(""),
+            where + ": the spec has no action " + action + Texts.didYouMean(action, known),
             "Its actions are: " + String.join(", ", known) + ".");
       }
     }
