@@ -22,7 +22,6 @@ import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -43,7 +42,6 @@ class NetworkGuardsTest {
     return Stream.of(
         row("opens a Unix domain socket", () -> SocketChannel.open(StandardProtocolFamily.UNIX)),
         row("opens an asynchronous socket channel", AsynchronousSocketChannel::open),
-        row("opens a WatchService", () -> FileSystems.getDefault().newWatchService()),
         row("creates a symbolic link", () -> Files.createSymbolicLink(Path.of("a"), Path.of("b"))),
         row("opens an SCTP channel", SctpChannel::open),
         row(

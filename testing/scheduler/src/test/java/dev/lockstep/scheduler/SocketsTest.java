@@ -3,6 +3,7 @@ package dev.lockstep.scheduler;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -134,6 +136,64 @@ class SocketsTest {
             both.client.getOutputStream().write(sent);
             both.client.close();
             return list(Arrays.equals(sent, received.get()));
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"no lingering", "unread input", "late input"})
+  void a_reset_drops_the_bytes_that_have_not_been_sent(String cause) throws Throwable {
+    assertBothSee(
+        "[SocketException: Connection reset, true, true]",
+        folder -> {
+          try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+              var sender = SocketChannel.open(listener.getLocalSocketAddress());
+              Socket receiver = listener.accept()) {
+            long sent = fillBuffers(sender);
+            switch (cause) {
+              case "no lingering" -> sender.setOption(StandardSocketOptions.SO_LINGER, 0);
+              case "unread input" -> receiver.getOutputStream().write(1);
+              default -> sender.close();
+            }
+            Thread.sleep(20);
+            sender.close();
+            if (cause.equals("late input")) {
+              receiver.getOutputStream().write(1);
+            }
+            Thread.sleep(20);
+            var received = new ByteArrayOutputStream();
+            String failure = failure(() -> receiver.getInputStream().transferTo(received));
+            return list(failure, received.size() > 0, received.size() < sent);
+          }
+        });
+  }
+
+  private static long fillBuffers(SocketChannel sender) throws IOException {
+    sender.configureBlocking(false);
+    long sent = 0;
+    for (int count = 1; count > 0; sent += count) {
+      count = sender.write(ByteBuffer.allocate(65_536));
+    }
+    sender.configureBlocking(true);
+    return sent;
+  }
+
+  @Test
+  void a_lingering_close_waits_until_the_peer_has_room_for_the_rest() throws Throwable {
+    assertBothSee(
+        "[false, true]",
+        folder -> {
+          try (var listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+              var sender = SocketChannel.open(listener.getLocalSocketAddress());
+              Socket receiver = listener.accept()) {
+            long sent = fillBuffers(sender);
+            sender.setOption(StandardSocketOptions.SO_LINGER, 600);
+            var closing = background(() -> failure(sender::close));
+            Thread.sleep(50);
+            boolean wasClosedEarly = closing.isDone();
+            int received = receiver.getInputStream().readAllBytes().length;
+            closing.get(60, TimeUnit.SECONDS);
+            return list(wasClosedEarly, received == sent);
           }
         });
   }

@@ -45,7 +45,7 @@ final class DiskRewriter implements ClassFileTransformer {
       onPath java/io/UnixFileSystem getLength( setPermission( createFileExclusively( rename(
       onPath java/io/UnixFileSystem createDirectory( setLastModifiedTime( setReadOnly( getSpace(
       onPath java/io/UnixFileSystem getNameMax(
-      onPath sun/nio/fs/UnixPath toAbsolutePath()Lsun
+      onPath sun/nio/fs/UnixPath toAbsolutePath()Lsun register(
       onPath sun/nio/fs/LinuxFileSystem newWatchService(
       onPath sun/nio/fs/UnixNativeDispatcher open( link( unlink( mknod( rename( mkdir( rmdir( stat(
       onPath sun/nio/fs/UnixNativeDispatcher readlink( realpath( symlink( stat2( lstat( chown(

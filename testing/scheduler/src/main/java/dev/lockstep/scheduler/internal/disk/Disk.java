@@ -2,6 +2,7 @@ package dev.lockstep.scheduler.internal.disk;
 
 import dev.lockstep.scheduler.internal.run.Event;
 import dev.lockstep.scheduler.internal.runtime.Hooks;
+import dev.lockstep.scheduler.internal.runtime.NativeWrites;
 import dev.lockstep.scheduler.internal.runtime.SimulatedGroup;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import dev.lockstep.scheduler.internal.runtime.WaitQueue;
@@ -34,6 +35,11 @@ public final class Disk {
   /** A disk that is not full always has 100 of its 200 GiB free. */
   static final long TOTAL_PAGES = (200L << 30) / RegularFile.PAGE_BYTES;
 
+  private static final String NATIVE_WRITES =
+      "The power fails after native code has written to the real machine's files, where the"
+          + " simulation cannot lose anything. Use a store that is written in Java, or leave power"
+          + " failures out with without(\"power\").";
+
   static int uncollectedMappings;
 
   final String host;
@@ -46,6 +52,7 @@ public final class Disk {
   final SplittableRandom randomDevice;
   long freePages = TOTAL_PAGES / 2;
 
+  private final NativeWrites nativeWrites = new NativeWrites();
   private final SplittableRandom random;
   private final long startEpochNanos;
   private final long hashSeed;
@@ -84,6 +91,12 @@ public final class Disk {
     this.host = host;
     random = Simulation.random("disk of " + host);
     randomDevice = Simulation.random("random device of " + host);
+    Simulation.onEvent(
+        event -> {
+          if (event.kind() == Event.Kind.NATIVE_LIBRARY && event.host().equals(host)) {
+            nativeWrites.observe();
+          }
+        });
     hashSeed = Simulation.random("listings of " + host).nextLong();
     startEpochNanos = (Hooks.currentTimeMillis() - Simulation.nowNanos() / 1_000_000) * 1_000_000;
     Hooks.leave();
@@ -110,6 +123,7 @@ public final class Disk {
     var files = new ProcessFiles(this);
     processes.add(files);
     group.attach(ProcessFiles.class, files);
+    nativeWrites.add(group);
     return files;
   }
 
@@ -233,6 +247,9 @@ public final class Disk {
 
   /** Closes all files, loses unsynced changes as the model allows, and reports each loss. */
   public void failPower() {
+    if (nativeWrites.isFound()) {
+      Simulation.report(Event.Kind.REFUSAL, host, NATIVE_WRITES);
+    }
     List.copyOf(processes).forEach(ProcessFiles::close);
     List<String> losses = new ArrayList<>();
     outside(
@@ -303,6 +320,15 @@ public final class Disk {
     changes.count(change);
     if (isSlowFor(caller) && random.nextInt(ONE_SLOW_CHANGE_IN) == 0) {
       Simulation.stall(random.nextLong(maxDelayNanos));
+    }
+  }
+
+  /** Tells the watch services of all processes of a change, after its call. */
+  void announce(JdkCall call, Consumer<FolderWatcher> change) {
+    for (ProcessFiles process : processes) {
+      for (FolderWatcher service : process.watchServices) {
+        call.afterwards.add(() -> change.accept(service));
+      }
     }
   }
 

@@ -85,8 +85,12 @@ final class OpenFileCalls {
     switch (call.name) {
       case "set" -> open.object = (FileDescriptor) call.receiver;
       case "close" -> ProcessFiles.closed(number(descriptor));
-      case "futimens" -> open.node.modifiedNanos = call.number(2);
-      case "fchmod", "fchown", "fsetxattr", "fremovexattr" -> {}
+      case "futimens", "fchmod", "fchown", "fsetxattr", "fremovexattr" -> {
+        if (call.name.equals("futimens")) {
+          open.node.modifiedNanos = call.number(2);
+        }
+        disk.announce(call, service -> service.onModification(open.node));
+      }
       case "fstat" -> {
         call.proceed();
         PathCalls.describe(disk, open.node, call.arguments[1]);
@@ -258,6 +262,7 @@ final class OpenFileCalls {
     process.disk.record(file, write, call.nanos);
     // The next scan must not take this change for one through a mapping.
     file.scan(write.position, end);
+    process.disk.announce(call, service -> service.onModification(file));
     Consumer<byte[]> watcher = file.watcher;
     if (watcher == null) {
       String change = (write.isResize() ? "the resizing of " : "a write to ") + file.path;

@@ -11,7 +11,12 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.ProviderMismatchException;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +71,12 @@ final class PathCalls {
       case "rename", "link" -> renameOrLink();
       case "symlink", "mknod" ->
           call.refuse("creates a symbolic link or a special file, which is not simulated.");
-      case "newWatchService" -> call.refuse("opens a WatchService, which is not simulated.");
+      case "newWatchService" -> {
+        process.watchServices.removeIf(FolderWatcher::isClosed);
+        process.watchServices.add(new FolderWatcher());
+        yield process.watchServices.getLast();
+      }
+      case "register" -> register((Path) Objects.requireNonNull(call.receiver));
       // Secure directory streams would name files relative to a descriptor.
       case "openatSupported" -> false;
       case "setPermission", "setReadOnly", "chmod", "fchmodat", "chown", "lchown" -> changeInode();
@@ -97,6 +107,22 @@ final class PathCalls {
         "changes "
             + place.path()
             + ", which is a file of the real machine. Use a copy on the host.");
+  }
+
+  private WatchKey register(Path folder) throws IOException {
+    if (!(Objects.requireNonNull(call.arguments[0]) instanceof FolderWatcher service)) {
+      throw new ProviderMismatchException();
+    }
+    Place place = disk.tree.find(folder.toString());
+    if (!Files.isDirectory(place.real())) {
+      throw Files.exists(place.real())
+          ? new NotDirectoryException(folder.toString())
+          : new NoSuchFileException(folder.toString());
+    }
+    // The host may later create files of its own in a folder of the real machine.
+    disk.tree.addDirectories(place.path());
+    Node directory = Objects.requireNonNull(disk.tree.find(folder.toString()).node());
+    return service.register(directory, folder, List.of((WatchEvent.Kind<?>[]) call.arguments[1]));
   }
 
   private @Nullable Object inspect() throws IOException, ReflectiveOperationException {
@@ -164,10 +190,12 @@ final class PathCalls {
       return refuseChange(place);
     }
     Object result = call.proceed();
-    if (place.node() != null) {
+    Node node = place.node();
+    if (node != null) {
+      disk.announce(call, service -> service.onModification(node));
       switch (call.name) {
-        case "setLastModifiedTime" -> place.node().modifiedNanos = call.number(1) * 1_000_000;
-        case "utimensat" -> place.node().modifiedNanos = call.number(3);
+        case "setLastModifiedTime" -> node.modifiedNanos = call.number(1) * 1_000_000;
+        case "utimensat" -> node.modifiedNanos = call.number(3);
         default -> {}
       }
     }
@@ -304,6 +332,7 @@ final class PathCalls {
   }
 
   private void record(String text, Place place, List<Edit> edits, @Nullable RegularFile flushed) {
+    disk.announce(call, service -> edits.forEach(service::onEdit));
     if (disk.watcher(place.path()) != null) {
       return;
     }

@@ -56,6 +56,7 @@ public final class ProcessFiles {
   /** The replacements of static fields of the JDK. */
   final Map<String, Object> fields = new HashMap<>();
 
+  final List<FolderWatcher> watchServices = new ArrayList<>();
   final OutputBuffers buffers = new OutputBuffers();
   final List<Path> deletedOnExit = new ArrayList<>();
 

@@ -17,6 +17,15 @@ final class ByteQueue {
     size += chunk.length;
   }
 
+  /** Keeps at most the first {@code max} bytes. */
+  void truncate(int max) {
+    if (size > max) {
+      byte[] kept = take(max);
+      take(size);
+      add(kept);
+    }
+  }
+
   /** Removes and returns up to {@code max} bytes. */
   byte[] take(int max) {
     byte[] taken = new byte[Math.min(max, size)];

@@ -1,6 +1,7 @@
 package dev.lockstep.scheduler.internal.network;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.lockstep.scheduler.internal.jdk.NetworkAccess;
 import dev.lockstep.scheduler.internal.runtime.Hooks;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Replacements for the native methods of {@code sun.nio.ch}, with their names and parameters, and
  * with the structures of 64-bit Linux.
  *
- * <p>Only the polls wait, because the JDK polls and tries again even if a socket is blocking. No
- * other call lets another thread run, because all threads share their carrier's vector of buffers.
+ * <p>Only the polls and a lingering close wait, because the JDK polls and tries again even if a
+ * socket is blocking.
  */
 public final class SocketCalls {
   private static final int END_OF_INPUT = -1;
@@ -38,6 +39,7 @@ public final class SocketCalls {
   private static final short AF_INET = 2;
   private static final int IOVEC_BYTES = 16;
   private static final int POLLFD_BYTES = 8;
+  private static final long LINGER_POLL_NANOS = 1_000_000;
 
   private SocketCalls() {}
 
@@ -138,8 +140,17 @@ public final class SocketCalls {
     find(fd).close();
   }
 
+  /** Closes a socket, and waits for the delivery of its data if it has a positive SO_LINGER. */
   public static void close0(FileDescriptor fd) {
-    closeIntFD(NetworkAccess.number(fd));
+    int number = NetworkAccess.number(fd);
+    Descriptor closed = Hooks.isSimulated() && descriptors().isOfThisRun(number) ? find(fd) : null;
+    closeIntFD(number);
+    if (closed instanceof TcpSocket socket && socket.option(Socket.LINGER) > 0) {
+      long end = Simulation.nowNanos() + SECONDS.toNanos(socket.option(Socket.LINGER));
+      while (socket.hasUndeliveredData() && Simulation.nowNanos() < end) {
+        socket.waiters.await(LINGER_POLL_NANOS);
+      }
+    }
   }
 
   public static void closeIntFD(int fd) {
@@ -186,7 +197,7 @@ public final class SocketCalls {
   }
 
   public static int available(FileDescriptor fd) {
-    return tcp(fd).received.size();
+    return Math.min(tcp(fd).received.size(), tcp(fd).capacity());
   }
 
   public static int read0(FileDescriptor fd, long address, int length) throws IOException {

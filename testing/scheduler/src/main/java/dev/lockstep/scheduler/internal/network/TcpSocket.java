@@ -178,13 +178,63 @@ final class TcpSocket extends Socket {
     host.sockets.remove(this);
     List.copyOf(backlog).forEach(TcpSocket::abort);
     backlog.clear();
-    if (isEstablished() && !isForgotten()) {
-      if (received.size() > 0 || option(LINGER) == 0) {
-        send(Kind.RESET);
-      } else {
-        shutdown(true, true);
+    if (isEstablished() && isForgotten()) {
+      dropUnsentBytes();
+    } else if (isEstablished() && (received.size() > 0 || option(LINGER) == 0)) {
+      if (!link().isOpen() || isHeld) {
+        // Nothing is retransmitted after a reset.
+        outgoing.removeIf(packet -> packet.kind == Kind.DATA || packet.kind == Kind.FIN);
+      }
+      reset();
+    } else if (isEstablished()) {
+      shutdown(true, true);
+    }
+  }
+
+  private void reset() {
+    dropUnsentBytes();
+    send(Kind.RESET);
+  }
+
+  /**
+   * Drops the bytes for which the peer's buffer has had no room. On Linux they would still be in
+   * this socket's buffer, although the simulation passes them on at once.
+   */
+  private void dropUnsentBytes() {
+    if (peer == null || pendingBytes() <= peer.capacity()) {
+      return;
+    }
+    peer.received.truncate(peer.capacity());
+    // The end of the stream follows the dropped bytes.
+    peer.isInputShut = false;
+    int room = peer.capacity() - peer.received.size();
+    for (int left = outgoing.size(); left > 0; left--) {
+      Packet packet = outgoing.remove();
+      byte[] data = Arrays.copyOf(packet.data, Math.min(room, packet.data.length));
+      room -= data.length;
+      if (packet.kind == Kind.DATA ? data.length > 0 : packet.kind != Kind.FIN) {
+        outgoing.add(new Packet(packet.kind, data, packet.readBytes, packet.dueNanos));
       }
     }
+  }
+
+  /**
+   * Returns the number of bytes that were written to this socket, and that the peer has not read.
+   */
+  private int pendingBytes() {
+    return peer().received.size() + outgoing.stream().mapToInt(packet -> packet.data.length).sum();
+  }
+
+  /** Returns the number of bytes that the receive buffer holds. */
+  int capacity() {
+    return Math.max(option(RECEIVE_BUFFER), MIN_WINDOW / 2);
+  }
+
+  /** Returns whether the peer's host has not received all that this socket has sent. */
+  boolean hasUndeliveredData() {
+    return isEstablished()
+        && !peer().isClosed
+        && (!outgoing.isEmpty() || pendingBytes() > peer().capacity());
   }
 
   private void abort() {
@@ -195,6 +245,7 @@ final class TcpSocket extends Socket {
   /** Ends the connection at this end, without telling the peer. */
   void fail(String reason) {
     if (error == null) {
+      dropUnsentBytes();
       error = reason;
       outgoing.clear();
       waiters.wakeAll();
@@ -335,7 +386,7 @@ final class TcpSocket extends Socket {
       boolean endsInOrder = isConnected && error == null && !isForgotten();
       boolean isHarmless = packet.kind == Kind.ACK || packet.kind == Kind.FIN;
       if (packet.kind != Kind.RESET && !(endsInOrder && isHarmless)) {
-        send(Kind.RESET);
+        reset();
       }
       return;
     }
