@@ -70,6 +70,7 @@ final class Campaign {
 
   private final boolean hasVirtualTime;
   private final boolean hasHosts;
+  private final String diskModel;
   private final Strictness strictness;
   private final Runner runner;
   private final Plan plan;
@@ -95,6 +96,7 @@ final class Campaign {
   Campaign(Settings settings, Runner runner, Plan plan, Judge judge) {
     hasVirtualTime = settings.hasVirtualTime;
     hasHosts = settings.hosts != null;
+    diskModel = settings.hosts == null ? "" : settings.hosts.diskModel;
     strictness = settings.strictness;
     symptoms = new Symptoms(settings.knownSymptoms);
     this.runner = runner;
@@ -294,7 +296,7 @@ final class Campaign {
         run.folder());
   }
 
-  private static Recording perform(
+  private Recording perform(
       Runner runner, long seed, Optional<Schedule> schedule, Duration length, Path folder)
       throws IOException, InterruptedException {
     Folders.delete(folder);
@@ -302,7 +304,8 @@ final class Campaign {
     Path data = Files.createTempDirectory("lockstep-testbed");
     try {
       Recording recording = runner.perform(new Runner.Job(seed, schedule, length, folder, data));
-      Files.writeString(folder.resolve(CheckedRun.SCHEDULE), recording.played().text());
+      Schedule saved = new Schedule(seed, recording.played().steps(), diskModel);
+      Files.writeString(folder.resolve(CheckedRun.SCHEDULE), saved.text());
       return recording;
     } finally {
       Folders.delete(data);
@@ -444,7 +447,7 @@ final class Campaign {
         text.append("time line: " + schedule.resolveSibling(Timeline.PAGE) + "\n");
       }
       text.append("to run it again:");
-      for (String key : List.of("diskModel", "with", "without", "known")) {
+      for (String key : List.of("with", "without", "known")) {
         TestBed.property(key).ifPresent(value -> text.append(option + key + "=" + value));
       }
       text.append(hasVirtualTime && !hasHosts ? option + "virtualTime=true" : "");

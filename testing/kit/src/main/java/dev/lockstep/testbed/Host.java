@@ -1,5 +1,6 @@
 package dev.lockstep.testbed;
 
+import java.io.File;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,12 +42,16 @@ public final class Host implements Serializable {
   final LinkedHashMap<String, String> properties = new LinkedHashMap<>();
   final LinkedHashMap<String, String> environment = new LinkedHashMap<>();
   final ArrayList<String> command = new ArrayList<>();
+  final ArrayList<String> classPath = new ArrayList<>();
 
   /** The watched files, each with whether all of its lines are events of the spec. */
   final LinkedHashMap<String, Boolean> logs = new LinkedHashMap<>();
 
   /** A program may capture its host, and a cycle through a lambda cannot be deserialized. */
   transient @Nullable Program program;
+
+  /** The changes of the releases that have not been installed yet. */
+  final transient List<Setup> upgrades = new ArrayList<>();
 
   @Nullable String traceFolder;
   @Nullable Pattern leaderLine;
@@ -125,6 +130,34 @@ public final class Host implements Serializable {
   public Host start(Program program) {
     command.clear();
     this.program = program;
+    return this;
+  }
+
+  /**
+   * Gives the process jars and folders of the real machine that come before the test's class path.
+   * A class that they lack still comes from the test's. As with {@code java -cp}, an argument may
+   * list several entries, and {@code lib/*} stands for all jars in a folder. The arguments replace
+   * earlier ones, so that a call without any returns to the test's classes.
+   */
+  public Host classPath(String... entries) {
+    classPath.clear();
+    for (String entry : entries) {
+      classPath.addAll(List.of(entry.split(File.pathSeparator, -1)));
+    }
+    if (classPath.contains("")) {
+      throw new IllegalArgumentException("the class path of " + name + " has an empty entry");
+    }
+    return this;
+  }
+
+  /**
+   * Adds a later release. Its installation stops the process gracefully, lets {@code changes} alter
+   * this description, such as the {@link #classPath}, a {@link #file} or the program, and starts
+   * the process again. Random faults upgrade one host after the other. A further call adds the
+   * release after that one, or a rollback.
+   */
+  public Host upgrade(Setup changes) {
+    upgrades.add(changes);
     return this;
   }
 

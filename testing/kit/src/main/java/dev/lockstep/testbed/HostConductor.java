@@ -43,11 +43,17 @@ final class HostConductor {
         job.schedule()
             .orElseGet(
                 () ->
-                    HostFaults.draw(job.seed(), run.settings, run.logs.knowLeader(), job.length()))
+                    HostFaults.draw(
+                        job.seed(),
+                        run.settings,
+                        run.logs.knowLeader(),
+                        run.upgradeOrder(),
+                        job.length()))
             .steps()
             .forEach(this::play);
         run.endLastingFaults();
         player.heal();
+        run.describeUpgrades().ifPresent(notes::add);
         finish();
       }
     } catch (Run.AbortedException e) {

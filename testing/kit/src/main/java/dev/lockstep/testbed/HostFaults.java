@@ -3,8 +3,10 @@ package dev.lockstep.testbed;
 import dev.lockstep.testbed.internal.Schedule;
 import dev.lockstep.testbed.internal.Schedule.Step;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,17 +28,19 @@ final class HostFaults {
   /** The steps that begin an incident, by their kind. */
   private static final Map<String, List<String>> STEPS =
       new TreeMap<>(
-          Map.of(
-              "partition", List.of("isolate"),
-              "one-way", List.of("cut"),
-              "reset", List.of("disconnect"),
-              "delay", List.of("delay"),
-              "pause", List.of("pause"),
-              "kill", List.of("stop", "stop-at-sync", "stop-at-change"),
-              "terminate", List.of("terminate"),
-              "clock", List.of("set-clock"),
-              "power", List.of("power-off", "power-off-at-sync", "power-off-at-change"),
-              "full-disk", List.of("fill-disk")));
+          Map.ofEntries(
+              Map.entry("partition", List.of("isolate")),
+              Map.entry("one-way", List.of("cut")),
+              Map.entry("reset", List.of("disconnect")),
+              Map.entry("delay", List.of("delay")),
+              Map.entry("pause", List.of("pause")),
+              Map.entry("kill", List.of("stop", "stop-at-sync", "stop-at-change")),
+              Map.entry("terminate", List.of("terminate")),
+              Map.entry("clock", List.of("set-clock")),
+              Map.entry("power", List.of("power-off", "power-off-at-sync", "power-off-at-change")),
+              Map.entry("full-disk", List.of("fill-disk")),
+              Map.entry("slow-disk", List.of("slow-disk")),
+              Map.entry("failing-sync", List.of("fail-sync"))));
 
   /** The kinds of the test bed's patterns that need no view of single messages. */
   static final Map<String, String> PATTERNS =
@@ -50,7 +54,9 @@ final class HostFaults {
               "paused-leader", "pause"));
 
   /** The kinds that random faults omit unless {@link TestBed#with} names them. */
-  static final List<String> ON_REQUEST = List.of("clock");
+  static final List<String> ON_REQUEST = List.of("clock", "failing-sync");
+
+  static final String UPGRADE = "upgrade";
 
   private static final List<String> LASTING = List.of(Schedule.UNRELIABLE, Schedule.STALLS);
   private static final long PATTERN_MILLIS = 3_000;
@@ -65,6 +71,10 @@ final class HostFaults {
   private final List<Step> steps = new ArrayList<>();
   private final List<Step> repairs = new ArrayList<>();
   private final double groupRate;
+
+  /** The nodes that are still to be upgraded, by the time at which that is due. */
+  private final Deque<Map.Entry<Long, String>> upgrades = new ArrayDeque<>();
+
   private long millis;
 
   private HostFaults(long seed, Settings.OfRun settings, boolean knowsLeader) {
@@ -81,6 +91,7 @@ final class HostFaults {
     STEPS.values().forEach(names::addAll);
     names.addAll(PATTERNS.keySet());
     names.addAll(LASTING);
+    names.add(UPGRADE);
     return names;
   }
 
@@ -100,11 +111,28 @@ final class HostFaults {
     return STEPS.getOrDefault(kind, List.of()).stream().filter(s -> !excluded.contains(s)).toList();
   }
 
-  static Schedule draw(long seed, Settings.OfRun settings, boolean knowsLeader, Duration length) {
+  /**
+   * Returns the schedule of a seed.
+   *
+   * @param upgrades the nodes to upgrade, in this order and at even intervals
+   */
+  static Schedule draw(
+      long seed,
+      Settings.OfRun settings,
+      boolean knowsLeader,
+      List<String> upgrades,
+      Duration length) {
     HostFaults drawn = new HostFaults(seed, settings, knowsLeader);
+    for (int i = 0; i < upgrades.size() && !settings.excluded().contains(UPGRADE); i++) {
+      long dueMillis = length.toMillis() * (i + 1) / (upgrades.size() + 1);
+      drawn.upgrades.add(Map.entry(dueMillis, upgrades.get(i)));
+    }
     drawn.chooseFaults();
     if (!drawn.faults.isEmpty()) {
       drawn.addIncidents(length.toMillis());
+      if (!drawn.upgrades.isEmpty()) {
+        drawn.sleep(0);
+      }
       drawn.addFinalRestart();
     } else {
       drawn.sleep(length.toMillis());
@@ -227,6 +255,12 @@ final class HostFaults {
           add(name, List.of(targets.getFirst(), "" + logUniform(1_000)), "reconnect", List.of());
       case "pause" -> add(name, targets, "resume", targets);
       case "fill-disk" -> add(name, victims, "free-disk", victims);
+      case "fail-sync" -> add(name, victims, "repair-disk", victims);
+      case "slow-disk" -> {
+        String max = String.valueOf(upTo(settings.maxOutage()));
+        victims.forEach(node -> steps.add(Step.of(name, node, max)));
+        repairs.add(step("repair-disk", victims));
+      }
       case "set-clock" -> victims.forEach(this::setClock);
       case "stop", "power-off", "terminate" -> add(name, victims, "start", victims);
       default -> {
@@ -267,9 +301,19 @@ final class HostFaults {
     repairs.clear();
   }
 
+  /** Adds a wait, and the upgrades that become due during it, whatever faults are in place. */
   private void sleep(long duration) {
-    steps.add(Step.of("sleep", String.valueOf(duration)));
-    millis += duration;
+    long end = millis + duration;
+    while (!upgrades.isEmpty() && upgrades.getFirst().getKey() <= end) {
+      sleepUntil(Math.max(millis, upgrades.getFirst().getKey()));
+      steps.add(Step.of(UPGRADE, upgrades.removeFirst().getValue()));
+    }
+    sleepUntil(end);
+  }
+
+  private void sleepUntil(long end) {
+    steps.add(Step.of("sleep", String.valueOf(end - millis)));
+    millis = end;
   }
 
   /** Returns a positive number of milliseconds, which is often small and often near the limit. */

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,7 @@ final class HostRun extends Run<Void> {
 
   private final SimulatedLinks network = new SimulatedLinks();
   private final Map<String, Machine> machines = new LinkedHashMap<>();
+  private final List<String> upgraded = new ArrayList<>();
   private final List<String> serving = new ArrayList<>();
 
   HostRun(Settings.OfRun settings, HostSettings options, Runner.Job job) throws IOException {
@@ -250,6 +252,10 @@ final class HostRun extends Run<Void> {
       case "delay" -> network.delay(arguments.getFirst(), Duration.ofMillis(count(arguments)));
       case "resume" -> named.forEach(machine -> machine.setPaused(false));
       case "terminate" -> terminate(named);
+      case HostFaults.UPGRADE -> arguments.forEach(this::upgrade);
+      case "slow-disk" -> named.getFirst().disk().setSlow(Duration.ofMillis(count(arguments)));
+      case "fail-sync" -> named.forEach(machine -> machine.disk().failNextSync());
+      case "repair-disk" -> named.forEach(Machine::repairDisk);
       case "set-clock" -> named.getFirst().setClockOffset(Long.parseLong(arguments.getLast()));
       case "power-off" -> named.forEach(Machine::powerOff);
       case "fill-disk" -> named.forEach(machine -> machine.disk().setFull(true));
@@ -271,6 +277,42 @@ final class HostRun extends Run<Void> {
     named.forEach(Machine::terminate);
     loop.await(() -> named.stream().noneMatch(Machine::isUp), options.gracePeriod.toMillis());
     named.forEach(Machine::kill);
+  }
+
+  private void upgrade(String node) {
+    if (machine(node).pendingUpgrades() == 0) {
+      abort(
+          "the schedule upgrades " + node + " more often than its description calls Host.upgrade");
+      throw new AbortedException();
+    }
+    terminate(List.of(machine(node)));
+    try {
+      machine(node).upgrade();
+    } catch (Exception | Error e) {
+      abort("the description of the upgrade of " + node + " failed", e);
+      throw new AbortedException();
+    }
+    upgraded.add(node);
+    start(node);
+  }
+
+  /** Returns the nodes in the order of a rolling upgrade, which ends before the next one begins. */
+  List<String> upgradeOrder() {
+    int rounds = machines.values().stream().mapToInt(Machine::pendingUpgrades).max().orElse(0);
+    return IntStream.range(0, rounds)
+        .boxed()
+        .flatMap(round -> nodes().stream().filter(node -> machine(node).pendingUpgrades() > round))
+        .toList();
+  }
+
+  /** Returns the report's line about the upgrades, if any host has one. */
+  Optional<String> describeUpgrades() {
+    List<String> left = upgradeOrder();
+    return Optional.of(
+            "upgrades: "
+                + (upgraded.isEmpty() ? "none" : String.join(", ", upgraded))
+                + (left.isEmpty() ? "" : "; not played: " + String.join(", ", left)))
+        .filter(_ -> !upgraded.isEmpty() || !left.isEmpty());
   }
 
   private static int count(List<String> arguments) {
@@ -329,7 +371,10 @@ final class HostRun extends Run<Void> {
   @Override
   public void healLinks() {
     network.heal();
-    machines.values().forEach(machine -> machine.disk().setFull(false));
+    for (Machine machine : machines.values()) {
+      machine.disk().setFull(false);
+      machine.repairDisk();
+    }
   }
 
   /** Ends the faults that last until the end of the schedule. */

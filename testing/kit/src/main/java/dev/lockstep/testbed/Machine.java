@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ final class Machine {
   private final SplittableRandom origins;
   private final dev.lockstep.scheduler.internal.host.Host host;
   private Command command;
+  private @Nullable Host description;
   private @Nullable Path traceFolder;
   private @Nullable SimulatedProcess process;
 
@@ -59,21 +61,69 @@ final class Machine {
     return host.disk();
   }
 
-  /** Writes the files of a description, and takes its command. */
+  /** Ends a slow disk and a failing sync. */
+  void repairDisk() {
+    disk().setSlow(Duration.ZERO);
+    disk().cancelSyncFailure();
+  }
+
+  /** Takes the command of a description, and writes those of its files that are new or changed. */
   void install(Host description) throws Exception {
+    this.description = description;
     command =
         command(description)
+            .withClassPath(Simulation.outside(() -> expand(description.classPath)))
             .withProperties(description.properties)
             .withEnvironment(description.environment);
-    disk().access(() -> write(description.files));
-    disk().syncAll();
+    if (process == null || !description.files.isEmpty()) {
+      disk().setFull(false);
+      disk().access(() -> write(description.files));
+      disk().syncAll();
+    }
     description.logs.forEach(
         (file, isTrace) ->
             disk().watch(Path.of(file), run.logs.watch(description, Path.of(file), isTrace)));
+    description.files.clear();
+    description.logs.clear();
     if (description.traceFolder != null) {
       traceFolder = Path.of(description.traceFolder);
       disk().watch(traceFolder, bytes -> {});
     }
+  }
+
+  int pendingUpgrades() {
+    return description == null ? 0 : description.upgrades.size();
+  }
+
+  /** Installs the next release, which the next process then runs. */
+  void upgrade() throws Exception {
+    Host next = Objects.requireNonNull(description);
+    next.upgrades.removeFirst().describe(next);
+    install(next);
+  }
+
+  /** Returns the absolute paths of the jars and folders that some entries of a class path name. */
+  private static List<String> expand(List<String> entries) throws IOException {
+    List<String> paths = new ArrayList<>();
+    for (String entry : entries) {
+      Path path = Path.of(entry).toAbsolutePath().normalize();
+      boolean isWildcard = path.endsWith("*") && Files.isDirectory(path.getParent());
+      try (Stream<Path> files = isWildcard ? Files.list(path.getParent()) : Stream.of(path)) {
+        List<String> found =
+            files
+                .filter(Files::exists)
+                .map(Path::toString)
+                .filter(file -> !isWildcard || file.endsWith(".jar"))
+                .sorted()
+                .toList();
+        if (found.isEmpty()) {
+          // The process would silently run the test's classes instead.
+          throw new IllegalArgumentException("Host.classPath finds no jar or folder at " + path);
+        }
+        paths.addAll(found);
+      }
+    }
+    return paths;
   }
 
   /** Copies the files of {@link Host#traceFolder} to a real folder, and returns their number. */

@@ -12,6 +12,7 @@ import dev.lockstep.design.internal.Definition;
 import dev.lockstep.history.internal.check.HistoryRequest;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.history.model.ObjectModel;
+import dev.lockstep.scheduler.internal.disk.DiskModel;
 import dev.lockstep.sequential.internal.SpecModel;
 import dev.lockstep.testbed.internal.Schedule;
 import dev.lockstep.testbed.internal.ThreadControl;
@@ -186,7 +187,8 @@ public final class TestBed<S> {
 
   /**
    * Adds faults on hosts that many systems do not claim to tolerate. With {@code clock}, the wall
-   * clocks of the nodes differ and jump.
+   * clocks of the nodes differ and jump. With {@code failing-sync}, a sync may throw an {@link
+   * IOException}, after which no later sync stores its bytes.
    */
   public TestBed<S> with(String... faults) {
     hostSettings("with");
@@ -651,12 +653,19 @@ public final class TestBed<S> {
     Optional<String> text = file.isPresent() ? Optional.of(read(Path.of(file.get()))) : schedule;
     List<String> clients = names("c", settings.clients);
     String source = file.orElse("schedule");
-    return text.map(
-        steps ->
-            settings.hosts == null
-                ? Schedule.parse(source, steps, firstSeed, patterns, settings.nodes, clients)
-                : Schedule.parseForHosts(
-                    source, steps, firstSeed, patterns, settings.nodes, clients));
+    HostSettings hosts = settings.hosts;
+    if (hosts == null || text.isEmpty()) {
+      return text.map(
+          steps -> Schedule.parse(source, steps, firstSeed, patterns, settings.nodes, clients));
+    }
+    Schedule given =
+        Schedule.parseForHosts(source, text.get(), firstSeed, patterns, settings.nodes, clients);
+    if (!given.diskModel().isEmpty()) {
+      hosts.diskModel = DiskModel.named(property("diskModel").orElse(given.diskModel())).label();
+    } else if (file.isPresent() && Schedule.hasSeed(text.get())) {
+      hosts.diskModel = DiskModel.named(hosts.diskModel).ofFirstRelease().label();
+    }
+    return Optional.of(given);
   }
 
   private static String read(Path file) throws IOException {

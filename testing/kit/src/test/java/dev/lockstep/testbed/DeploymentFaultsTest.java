@@ -13,9 +13,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -149,5 +151,112 @@ final class DeploymentFaultsTest {
               }
             });
     LineStore.main(new String[0]);
+  }
+
+  @Test
+  @Tag("long")
+  void a_slow_disk_delays_calls_and_a_failing_sync_throws() throws Exception {
+    TestBedResult result =
+        bed(1, host -> host.main(LineStore.class))
+            .schedule(
+                "slow-disk n1 2000\n"
+                    + "sleep 9000\n"
+                    + "repair-disk n1\n"
+                    + "sleep 9000\n"
+                    + "fail-sync n1\n"
+                    + "sleep 9000")
+            .run();
+
+    assertThat(timeline(result))
+        .containsSubsequence("the disk is slow", "SocketTimeoutException", "the disk is fast again")
+        .containsSubsequence("fail-sync n1", "n1   log     WARN java.io.SyncFailedException");
+    assertThat(result.schedule()).content().startsWith("seed 1\ndisk ext4\nslow-disk n1 2000");
+  }
+
+  @Test
+  @Tag("long")
+  void a_saved_schedule_replays_on_the_disk_that_it_names_or_else_on_the_prefix_model()
+      throws Exception {
+    Path file = folder.resolve("saved.txt");
+    TestBed<Void> bed = bed(1, host -> host.main(LineStore.class));
+    Map<String, String> properties = Map.of("schedule", file.toString());
+
+    Files.writeString(
+        file, "seed 7\nstop n1  # from line 1 of the messages and line 3 of the history\n");
+    assertThat(HostsTest.runWith(bed, properties).schedule())
+        .content()
+        .startsWith("seed 7\ndisk ext4-prefix\n");
+    Files.writeString(file, "seed 7\ndisk posix\n");
+    assertThat(HostsTest.runWith(bed, properties).toString()).contains("the model is posix,");
+  }
+
+  /**
+   * Compiles a release of a server that refuses a disk whose format is not among the given ones.
+   */
+  private String release(String name, String writes, String reads) throws IOException {
+    Path classes = Files.createDirectories(folder.resolve(name));
+    Path source =
+        Files.writeString(
+            classes.resolve("Release.java"),
+            """
+            import java.nio.file.*;
+            class Release {
+              void main() throws Exception {
+                Path format = Path.of("format");
+                if (Files.exists(format) && !"%s".contains(Files.readString(format))) {
+                  throw new java.io.StreamCorruptedException();
+                }
+                Files.writeString(format, "%s");
+                IO.println("%s with " + Files.readString(Path.of("conf")));
+                var main = Class.forName("dev.lockstep.testbed.LineStore").getMethod("main", String[].class);
+                main.setAccessible(true);
+                main.invoke(null, (Object) new String[0]);
+              }
+            }
+            """
+                .formatted(reads, writes, name));
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
+        .isZero();
+    // A relative entry begins in the test's working folder.
+    return Path.of("").toAbsolutePath().relativize(classes).toString();
+  }
+
+  @Test
+  @Tag("long")
+  void a_rollback_that_cannot_read_the_new_format_is_found_replayed_and_shrunk() throws Exception {
+    String first = release("first", "1", "1");
+    String second = release("second", "2", "12");
+    TestBedResult result =
+        bed(
+                2,
+                host ->
+                    host.classPath(first)
+                        .file("conf", "old settings")
+                        .main("Release")
+                        .upgrade(next -> next.classPath(second).file("conf", "new settings"))
+                        .upgrade(next -> next.classPath(first)))
+            .without("power", "full-disk")
+            .faultTime(Duration.ofSeconds(5))
+            .shrinkTime(Duration.ofDays(1))
+            .run();
+
+    assertThat(result.toString())
+        .contains(
+            "recovery: violated", "upgrades: n1, n2, n1, n2\n", "gave the same logs in a new JVM")
+        .contains("symptom: recovery:java.io.StreamCorruptedException:Release.main:")
+        .containsPattern("shrunk to: upgrade (n\\d), sleep \\d+, upgrade \\1\n");
+    assertThat(timeline(result))
+        .containsSubsequence("first with old settings", "upgrade n1", "second with new settings");
+  }
+
+  @Test
+  @Tag("long")
+  void a_missing_jar_and_an_upgrade_without_a_release_are_named() throws Exception {
+    assertThat(bed(1, host -> host.classPath("no/lib/*").main(LineStore.class)).run().toString())
+        .contains("test: inconclusive", "Host.classPath finds no jar or folder at /");
+    assertThat(bed(1, host -> host.main(LineStore.class)).schedule("upgrade n1").run().toString())
+        .contains("test: inconclusive", "upgrades n1 more often than");
   }
 }

@@ -24,7 +24,8 @@ final class HostFaultsTest {
     settings.requested.addAll(HostFaults.ON_REQUEST);
     settings.excluded.addAll(List.of(excluded));
     return LongStream.range(0, 400)
-        .mapToObj(seed -> HostFaults.draw(seed, settings.ofRun(), true, Duration.ofSeconds(30)))
+        .mapToObj(
+            seed -> HostFaults.draw(seed, settings.ofRun(), true, nodes, Duration.ofSeconds(30)))
         .toList();
   }
 
@@ -78,13 +79,27 @@ final class HostFaultsTest {
   }
 
   @Test
+  void each_schedule_upgrades_each_node_once_and_in_order() {
+    String[] allFaults = HostFaults.enabled(Set.of()).toArray(String[]::new);
+    for (List<Schedule> schedules : List.of(draw(NODES), draw(NODES, allFaults))) {
+      assertThat(schedules)
+          .allSatisfy(
+              drawn ->
+                  assertThat(drawn.steps().stream().map(Step::line))
+                      .filteredOn(line -> line.startsWith("upgrade"))
+                      .containsExactly("upgrade n1", "upgrade n2", "upgrade n3"));
+    }
+    assertThat(names(draw(NODES, "upgrade"))).doesNotContain("upgrade");
+  }
+
+  @Test
   void only_the_faults_on_request_are_omitted_by_default() {
     Settings settings = new Settings();
     settings.hosts = new HostSettings();
 
     assertThat(HostFaults.enabled(settings.ofRun().excluded()))
-        .contains("terminate")
-        .doesNotContain("set-clock");
+        .contains("terminate", "slow-disk")
+        .doesNotContain("set-clock", "fail-sync");
   }
 
   @Test

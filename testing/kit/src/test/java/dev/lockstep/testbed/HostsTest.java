@@ -307,6 +307,7 @@ final class HostsTest {
     assertRefused(stores().nodes(2), "the method hosts sets the nodes");
     assertRefused(stores().without("lag"), "there is no fault 'lag'");
     assertRefused(stores().diskModel("tape"), "tape");
+    assertRefused(stores().schedule("disk tape"), "There is no disk model tape");
     assertRefused(stores().with("kill"), "the method with takes one of");
     assertRefused(stores().schedule("set-clock c1 5"), "set-clock takes a node");
     assertRefused(
@@ -329,8 +330,7 @@ final class HostsTest {
         .hasMessageContaining(message);
   }
 
-  private static TestBedResult runWith(TestBed<?> bed, Map<String, String> properties)
-      throws Exception {
+  static TestBedResult runWith(TestBed<?> bed, Map<String, String> properties) throws Exception {
     properties.forEach((key, value) -> System.setProperty(TestBed.PROPERTY + key, value));
     try {
       return bed.run();

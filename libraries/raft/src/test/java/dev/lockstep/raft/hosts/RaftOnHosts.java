@@ -39,11 +39,18 @@ public final class RaftOnHosts {
   }
 
   static TestBed<Void> bed() {
+    return bed(_ -> {});
+  }
+
+  /** Returns the test bed, whose hosts get the releases that a setup gives them. */
+  static TestBed<Void> bed(Host.Setup releases) {
     return TestBed.ofHosts("lockstep-raft")
         .hosts(
             "n",
             MEMBERS.size(),
-            host -> host.start(() -> serve(host)).leaderLine("LEADER").traceFolder("recording"))
+            host ->
+                releases.describe(
+                    host.start(() -> serve(host)).leaderLine("LEADER").traceFolder("recording")))
         .request(RaftOnHosts::request)
         .rejection(RejectedException.class)
         .messages("raft-node")
@@ -53,6 +60,8 @@ public final class RaftOnHosts {
 
   @SuppressWarnings({"SystemOut", "SystemExitOutsideMain"}) // This is a simulated main method.
   private static void serve(Host host) throws IOException {
+    System.out.println(
+        "code: " + RaftNode.class.getProtectionDomain().getCodeSource().getLocation());
     Path directory = Path.of("/var/lib/raft");
     // No fault damages synced data, and a repair from the peers would hide a missing sync.
     if (Files.exists(directory) && !RaftRecovery.inspect(directory).damage().isEmpty()) {
@@ -68,6 +77,7 @@ public final class RaftOnHosts {
             .electionTimeout(Duration.ofMillis(500))
             .snapshotAfterBytes(2_000)
             .start();
+    Runtime.getRuntime().addShutdownHook(new Thread(node::close));
     node.addLeadershipListener(
         (RaftStatus status) -> System.out.println(status.role() + " in term " + status.term()));
     try {

@@ -2,11 +2,15 @@ package dev.lockstep.raft.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.raft.upgrade.OldRelease;
+import dev.lockstep.testbed.Host;
 import dev.lockstep.testbed.TestBed;
+import dev.lockstep.testbed.TestBedResult;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +54,31 @@ class SimulatedHostsTest {
 
     assertThat(search("raft", model, RUNS)).contains("lockstep-raft: holds");
     assertThat(search("log", model, RUNS)).contains("log-file: holds");
+  }
+
+  @Test
+  @Tag("long")
+  void raft_survives_a_rolling_upgrade_from_the_last_release_under_all_faults() throws Exception {
+    Path api = folder.resolve("sources/libraries/raft/src/main/java/dev/lockstep/raft");
+    String old =
+        OldRelease.compile(
+                "ee3587310",
+                List.of("core", "impl", "libraries/parts", "libraries/raft"),
+                folder,
+                List.of(api.resolve("RaftNode.java"), api.resolve("RaftRecovery.java")))
+            .toString();
+
+    TestBedResult result =
+        limit(RaftOnHosts.bed(host -> host.classPath(old).upgrade(Host::classPath)), RUNS).run();
+
+    assertThat(result.toString()).contains("lockstep-raft: holds", "upgrades: n1, n2, n3\n");
+    List<String> timeline = Files.readAllLines(result.folder().resolve("timeline.txt"));
+    for (String node : List.of("n1", "n2", "n3")) {
+      List<String> starts =
+          timeline.stream().filter(line -> line.contains(node + "   log     code: ")).toList();
+      assertThat(starts.getFirst()).contains(old);
+      assertThat(starts.getLast()).doesNotContain(old);
+    }
   }
 
   @Tag("long")

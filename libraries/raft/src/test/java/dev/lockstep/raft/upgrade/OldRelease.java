@@ -14,21 +14,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** Builds lockstep-raft of release 9e96f2d3 from the history of this repository. */
-final class OldRelease {
+/** Builds lockstep-raft of an earlier release from the history of this repository. */
+public final class OldRelease {
 
   private static final String COMMIT = "9e96f2d3";
-  private static final List<String> SOURCES =
-      Stream.of("core", "impl", "parts", "raft").map(module -> module + "/src/main/java").toList();
+  private static final List<String> MODULES = List.of("core", "impl", "parts", "raft");
   private static final Path MODULE = Path.of(System.getProperty("basedir", ".")).toAbsolutePath();
 
   private OldRelease() {}
 
-  /** Compiles the release into a folder, and loads it. */
+  /** Compiles release 9e96f2d3 into a folder, and loads it. */
   static Release build(Path folder) throws Exception {
-    Path sources = folder.resolve("sources");
-    Path classes = Files.createDirectories(folder.resolve("classes"));
-    export(folder.resolve("sources.zip"), sources);
     Path tests = MODULE.resolve("src/test/java/dev/lockstep/raft/upgrade");
     // The old release has other names for two methods of the builder.
     Path adapter =
@@ -37,26 +33,8 @@ final class OldRelease {
             Files.readString(tests.resolve("ReleaseAdapter.java"))
                 .replace(".initialMembers(", ".members(")
                 .replace(".newMemberAt(", ".join("));
-    // The compiler would prefer today's classes to the old sources, so it gets only the libraries.
-    int exitCode =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                null,
-                null,
-                "-proc:none",
-                "-nowarn",
-                "-encoding",
-                "UTF-8",
-                "-classpath",
-                libraries(),
-                "-sourcepath",
-                joined(SOURCES.stream().map(sources::resolve)),
-                "-d",
-                classes.toString(),
-                tests.resolve("Release.java").toString(),
-                adapter.toString());
-    assertThat(exitCode).as("the exit code of javac").isZero();
+    Path classes =
+        compile(COMMIT, MODULES, folder, List.of(tests.resolve("Release.java"), adapter));
     return new OldClassLoader(classes)
         .loadClass(ReleaseAdapter.class.getName())
         .asSubclass(Release.class)
@@ -64,9 +42,33 @@ final class OldRelease {
         .newInstance();
   }
 
-  private static void export(Path zip, Path target) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("git", "archive", "-o", zip.toString(), COMMIT));
-    command.addAll(SOURCES);
+  /**
+   * Compiles source files and all that they use of a commit's modules, and returns the folder of
+   * the classes.
+   */
+  public static Path compile(String commit, List<String> modules, Path folder, List<Path> files)
+      throws IOException, InterruptedException {
+    List<String> roots = modules.stream().map(module -> module + "/src/main/java").toList();
+    Path sources = folder.resolve("sources");
+    Path classes = Files.createDirectories(folder.resolve("classes"));
+    export(commit, roots, folder.resolve("sources.zip"), sources);
+    // The compiler would prefer today's classes to the old sources, so it gets only the libraries.
+    List<String> arguments =
+        new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
+    arguments.addAll(List.of("-classpath", libraries(), "-d", classes.toString()));
+    arguments.addAll(List.of("-sourcepath", joined(roots.stream().map(sources::resolve))));
+    files.forEach(file -> arguments.add(file.toString()));
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, arguments.toArray(String[]::new));
+    assertThat(exitCode).as("the exit code of javac").isZero();
+    return classes;
+  }
+
+  private static void export(String commit, List<String> roots, Path zip, Path target)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("git", "archive", "-o", zip.toString(), commit));
+    command.addAll(roots);
     Process git =
         new ProcessBuilder(command)
             .directory(MODULE.resolve("../..").toFile())
@@ -74,7 +76,7 @@ final class OldRelease {
             .start();
     List<String> output = git.inputReader().lines().toList();
     assertThat(git.waitFor())
-        .as("this test needs a clone with the commit %s: %s", COMMIT, output)
+        .as("this test needs a clone with the commit %s: %s", commit, output)
         .isZero();
     ZipFiles.extract(Files.newInputStream(zip), target);
   }

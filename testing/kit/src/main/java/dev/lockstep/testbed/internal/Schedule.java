@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * a comment.
  *
  * @param seed determines the clients' requests and the faults of unreliable links
+ * @param diskModel the model of the hosts' disks, or the empty string if the schedule names none
  */
-public record Schedule(long seed, List<Step> steps) implements Serializable {
+public record Schedule(long seed, List<Step> steps, String diskModel) implements Serializable {
 
   /** The step after which single messages are lost and delayed at random. */
   public static final String UNRELIABLE = "unreliable-links";
@@ -30,6 +31,7 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
   public static final String FOLLOWER = "follower";
 
   private static final String SEED = "seed";
+  private static final String DISK = "disk";
 
   private enum Arguments {
     NONE("no argument"),
@@ -39,6 +41,8 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
     NAME_AND_MILLIS("a name and then positive milliseconds, where the name is one"),
     NODE_AND_COUNT("a node and then a positive number, where the node is one"),
     NODE_AND_OFFSET("a node and then milliseconds, which may be negative, where the node is one"),
+    NODE_AND_MILLIS("a node and then positive milliseconds, where the node is one"),
+    MODEL("the name of a model"),
     MILLIS("a number of milliseconds"),
     NUMBER("a whole number"),
     OPTIONAL_NUMBER("at most a whole number, which is its seed");
@@ -73,7 +77,12 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
           Map.entry("resume", Arguments.NAMES),
           Map.entry("reconnect", Arguments.NONE),
           Map.entry("delay", Arguments.NAME_AND_MILLIS),
+          Map.entry(DISK, Arguments.MODEL),
           Map.entry("terminate", Arguments.NODES),
+          Map.entry("upgrade", Arguments.NODES),
+          Map.entry("slow-disk", Arguments.NODE_AND_MILLIS),
+          Map.entry("fail-sync", Arguments.NODES),
+          Map.entry("repair-disk", Arguments.NODES),
           Map.entry("set-clock", Arguments.NODE_AND_OFFSET),
           Map.entry("power-off", Arguments.NODES),
           Map.entry("power-off-at-sync", Arguments.NODE_AND_COUNT),
@@ -121,6 +130,24 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
     public String line() {
       return (name + " " + String.join(" ", arguments)).strip();
     }
+  }
+
+  /** Creates a schedule that names no disk model. */
+  public Schedule(long seed, List<Step> steps) {
+    this(seed, steps, "");
+  }
+
+  /** Returns whether a text has a line with a seed, as each saved schedule has. */
+  public static boolean hasSeed(String text) {
+    return words(text).stream().anyMatch(words -> words.getFirst().equals(SEED));
+  }
+
+  /** Returns the words of each line, which are one empty word for a line without a step. */
+  private static List<List<String>> words(String text) {
+    return text.replace("\uFEFF", "")
+        .lines()
+        .map(line -> List.of(line.replaceFirst("#.*", "").strip().split("\\s+", -1)))
+        .toList();
   }
 
   /** Returns whether a name is that of a single operation, and not of a pattern. */
@@ -175,13 +202,13 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
       List<String> clients) {
     List<Step> steps = new ArrayList<>();
     long chosenSeed = seed;
-    List<String> lines = text.replace("\uFEFF", "").lines().toList();
+    String diskModel = "";
+    List<List<String>> lines = words(text);
     for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).replaceFirst("#.*", "").strip();
-      if (line.isEmpty()) {
+      List<String> words = lines.get(i);
+      if (words.getFirst().isEmpty()) {
         continue;
       }
-      List<String> words = List.of(line.split("\\s+", -1));
       Step step =
           new Step(words.getFirst(), List.copyOf(words.subList(1, words.size())), 0, 0, List.of());
       Optional<String> problem = problem(step, grammar, nodes, clients);
@@ -190,11 +217,13 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
       }
       if (step.name().equals(SEED)) {
         chosenSeed = Long.parseLong(words.getLast());
+      } else if (grammar.get(step.name()) == Arguments.MODEL) {
+        diskModel = words.getLast();
       } else {
         steps.add(step);
       }
     }
-    return new Schedule(chosenSeed, steps);
+    return new Schedule(chosenSeed, steps, diskModel);
   }
 
   private static Optional<String> problem(
@@ -216,16 +245,22 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
           case NONE -> words.isEmpty();
           case NODES, NAMES -> !words.isEmpty() && names.containsAll(words);
           case TWO_NAMES -> words.size() == 2 && names.containsAll(words);
-          case NAME_AND_MILLIS, NODE_AND_COUNT ->
+          case NAME_AND_MILLIS, NODE_AND_MILLIS, NODE_AND_COUNT ->
               text.matches("\\S+ [1-9]\\d{0,8}") && names.contains(words.getFirst());
           case NODE_AND_OFFSET ->
               text.matches("\\S+ -?\\d{1,12}") && names.contains(words.getFirst());
+          case MODEL -> words.size() == 1;
           case MILLIS -> text.matches("\\d{1,9}");
           case NUMBER -> isLong(text);
           case OPTIONAL_NUMBER -> words.isEmpty() || isLong(text);
         };
     boolean takesNames =
-        !List.of(Arguments.NONE, Arguments.MILLIS, Arguments.NUMBER, Arguments.OPTIONAL_NUMBER)
+        !List.of(
+                Arguments.NONE,
+                Arguments.MODEL,
+                Arguments.MILLIS,
+                Arguments.NUMBER,
+                Arguments.OPTIONAL_NUMBER)
             .contains(expected);
     return fits
         ? Optional.empty()
@@ -240,6 +275,7 @@ public record Schedule(long seed, List<Step> steps) implements Serializable {
   /** Returns the text of this schedule, with the events of each step as comments. */
   public String text() {
     StringBuilder text = new StringBuilder(SEED + " " + seed + "\n");
+    text.append(diskModel.isEmpty() ? "" : DISK + " " + diskModel + "\n");
     for (Step step : steps) {
       text.append(step.line());
       if (step.messageLine() > 0) {

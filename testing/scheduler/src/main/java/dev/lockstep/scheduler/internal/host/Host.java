@@ -68,6 +68,7 @@ public final class Host {
   /** Makes the wall clock jump, so that it is ahead of the true time by the given amount. */
   public void setClockOffset(long millis) {
     clockOffsetMillis = millis;
+    disk.setClockOffset(millis);
     processes.forEach(process -> process.group().setClockOffset(millis));
   }
 
