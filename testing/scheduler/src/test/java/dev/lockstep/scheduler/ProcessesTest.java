@@ -366,7 +366,7 @@ class ProcessesTest {
               return "";
             });
     assertThat(events)
-        .startsWith("OUTPUT direct", "OUTPUT 2023-11-14T22:13:20Z", "OUTPUT 18bcfe56800:0");
+        .startsWith("OUTPUT direct", "OUTPUT 2023-11-14T22:13:20Z", "OUTPUT 18bcfe56800:-8000");
   }
 
   @Test

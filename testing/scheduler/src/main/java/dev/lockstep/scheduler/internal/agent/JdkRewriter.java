@@ -41,7 +41,7 @@ final class JdkRewriter {
       java/lang/invoke/MethodType beforeHashCode
       java/lang/ref/WeakReference keep
       java/lang/ref/SoftReference keep
-      java/lang/ref/ReferenceQueue leave
+      java/lang/ref/ReferenceQueue leave removeReference enqueueReference
       java/lang/reflect/Field reflect
       java/lang/ClassLoader systemLoader
       java/lang/Runtime escape
@@ -290,6 +290,20 @@ final class JdkRewriter {
       // The queue shares a lock with the collector's real thread.
       case "java/lang/ref/ReferenceQueue.poll" ->
           Bytecode.surround(type, method, list(hook("leave", "()V")), list(hook("reenter", "()V")));
+      case "java/lang/ref/ReferenceQueue.remove" ->
+          Bytecode.runInsteadIfSimulated(
+              type,
+              method,
+              list(
+                  new VarInsnNode(Opcodes.ALOAD, 0),
+                  method.desc.startsWith("()")
+                      ? new InsnNode(Opcodes.LCONST_0)
+                      : new VarInsnNode(Opcodes.LLOAD, 1),
+                  hook(
+                      "removeReference",
+                      "(Ljava/lang/ref/ReferenceQueue;J)Ljava/lang/ref/Reference;"),
+                  new InsnNode(Opcodes.ARETURN)));
+      case "java/lang/ref/ReferenceQueue.enqueue" -> code.insert(hook("enqueueReference", "()V"));
       case "java/security/SecureRandom.nextBytes" -> delegate("([B)V");
       case "java/lang/Runtime.addShutdownHook", "java/lang/Runtime.removeShutdownHook" ->
           delegate(method.desc);

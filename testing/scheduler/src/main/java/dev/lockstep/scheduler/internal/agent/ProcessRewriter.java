@@ -4,13 +4,16 @@ import static dev.lockstep.scheduler.internal.bytecode.Bytecode.hook;
 import static dev.lockstep.scheduler.internal.bytecode.Bytecode.list;
 
 import dev.lockstep.scheduler.internal.bytecode.Bytecode;
+import dev.lockstep.scheduler.internal.host.JdkStatics;
 import dev.lockstep.scheduler.internal.host.ProcessHooks;
 import dev.lockstep.scheduler.internal.runtime.Hooks;
+import dev.lockstep.scheduler.internal.runtime.StaticState;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,55 +44,20 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class ProcessRewriter implements ClassFileTransformer {
   private static final String HOOKS = Type.getInternalName(ProcessHooks.class);
 
+  /** The tag of a field in a constant pool. */
+  private static final int FIELD_REFERENCE = 9;
+
   private static final String STACK = "[Ljava/lang/StackTraceElement;";
 
-  /** The static fields of which each process has its own. */
-  private static final List<String> FIELDS =
-      Bytecode.words(
-          """
-          java/lang/System.props java/lang/System.out java/lang/System.err java/lang/System.in
-          java/lang/Thread.defaultUncaughtExceptionHandler java/net/Authenticator.theAuthenticator
-          java/net/CookieHandler.cookieHandler java/net/ProxySelector.theProxySelector
-          java/net/ResponseCache.theResponseCache java/net/URL.factory java/net/URL.handlers
-          java/util/Locale.defaultLocale java/util/Locale.defaultDisplayLocale
-          java/util/Locale.defaultFormatLocale java/util/TimeZone.defaultTimeZone
-          java/util/logging/LogManager.manager java/util/logging/Logger.global
-          java/security/Security.props sun/security/jca/Providers.providerList
-          java/sql/DriverManager.registeredDrivers java/sql/DriverManager.driversInitialized
-          java/lang/management/ManagementFactory.platformMBeanServer
-          javax/management/MBeanServerFactory.mBeanServerList
-          javax/net/ssl/SSLContext.defaultContext
-          javax/net/ssl/HttpsURLConnection.defaultSSLSocketFactory
-          javax/net/ssl/HttpsURLConnection.defaultHostnameVerifier
-          javax/security/auth/login/Configuration.configuration
-          sun/net/www/http/HttpClient.kac sun/net/www/protocol/https/HttpsClient.kac
-          sun/net/www/http/KeepAliveStream.queue sun/net/www/http/KeepAliveStream.cleanerThread
-          jdk/internal/net/http/HttpClientImpl.CLIENT_IDS
-          java/io/ObjectInputFilter$Config.serialFilter
-          java/io/ObjectInputFilter$Config.serialFilterFactory
-          java/io/ObjectInputFilter$Config.serialFilterFactoryNoReplace
-          java/util/logging/FileHandler.locks
-          sun/net/www/protocol/jar/JarFileFactory.fileCache
-          sun/net/www/protocol/jar/JarFileFactory.urlCache
-          java/nio/file/spi/FileSystemProvider.installedProviders
-          java/nio/file/spi/FileSystemProvider.loadingProviders
-          java/net/HttpURLConnection.followRedirects java/net/URLConnection.factory
-          java/net/URLConnection.defaultUseCaches java/net/URLConnection.defaultCaching
-          java/net/URLConnection.fileNameMap java/net/Socket.factory java/net/ServerSocket.factory
-          java/net/DatagramSocket.factory java/rmi/server/RMISocketFactory.factory
-          java/rmi/server/UID.lastTime java/rmi/server/UID.lastCount java/rmi/server/UID.hostUnique
-          java/rmi/server/UID.hostUniqueSet java/sql/DriverManager.loginTimeout
-          java/sql/DriverManager.logWriter java/sql/DriverManager.logStream
-          javax/naming/spi/NamingManager.initctx_factory_builder
-          com/sun/naming/internal/NamingManagerHelper.object_factory_builder
-          """);
-
-  /** The other classes of the JDK that use these fields, or whose results differ between JVMs. */
+  /**
+   * The classes of the JDK whose results differ between JVMs, and those that use the fields of
+   * {@link JdkStatics} and may be loaded before the agent.
+   */
   private static final List<String> READERS =
       Bytecode.words(
           """
           java/lang/Throwable java/lang/ThreadGroup java/lang/IO java/lang/Class
-          java/lang/ClassLoader java/util/logging/ConsoleHandler
+          java/lang/ClassLoader java/lang/StackFrameInfo
           java/io/FileOutputStream sun/management/BaseOperatingSystemImpl
           com/sun/management/internal/OperatingSystemImpl sun/management/RuntimeImpl
           """);
@@ -134,7 +102,9 @@ public final class ProcessRewriter implements ClassFileTransformer {
 
   private ProcessRewriter() {
     classes.add(PROXY_BUILDER);
-    for (List<String> members : List.of(FIELDS, REPLACED, OBSERVED, FILTERED, REAL)) {
+    classes.addAll(JdkStatics.classes());
+    for (Collection<String> members :
+        List.of(JdkStatics.fields(), REPLACED, OBSERVED, FILTERED, REAL)) {
       for (String member : members) {
         classes.add(member.substring(0, member.indexOf('.')));
       }
@@ -184,8 +154,9 @@ public final class ProcessRewriter implements ClassFileTransformer {
     }
   }
 
-  private byte[] rewrite(byte[] bytes, boolean hasHooks) {
+  private byte[] rewrite(byte[] bytes, boolean isListed) {
     var reader = new ClassReader(bytes);
+    boolean hasHooks = isListed || usesOwnField(reader);
     var type = new ClassNode();
     type.name = reader.getClassName();
     type.version = reader.readUnsignedShort(6);
@@ -195,15 +166,14 @@ public final class ProcessRewriter implements ClassFileTransformer {
           @Override
           public MethodVisitor visitMethod(
               int access, String name, String descriptor, String signature, String[] exceptions) {
-            MethodVisitor out = super.visitMethod(access, name, descriptor, signature, exceptions);
             if (!hasHooks && !name.equals("<clinit>")) {
-              return out;
+              return super.visitMethod(access, name, descriptor, signature, exceptions);
             }
             return new MethodNode(Opcodes.ASM9, access, name, descriptor, signature, exceptions) {
               @Override
               public void visitEnd() {
                 rewriteMethod(type, this);
-                accept(out);
+                accept(writer);
               }
             };
           }
@@ -212,9 +182,64 @@ public final class ProcessRewriter implements ClassFileTransformer {
     return writer.toByteArray();
   }
 
+  /** Returns whether the constant pool of a class names a field that belongs to a process. */
+  private static boolean usesOwnField(ClassReader reader) {
+    char[] buffer = new char[reader.getMaxStringLength()];
+    for (int i = 1; i < reader.getItemCount(); i++) {
+      int at = reader.getItem(i);
+      if (at > 0 && reader.readByte(at - 1) == FIELD_REFERENCE) {
+        String name = reader.readUTF8(reader.getItem(reader.readUnsignedShort(at + 2)), buffer);
+        if (isOwn(reader.readClass(at, buffer), name)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isOwn(String type, String field) {
+    return JdkStatics.classes().contains(type) || JdkStatics.fields().contains(type + "." + field);
+  }
+
+  /** Makes each process run the initialiser of a class at its first use, as a JVM does. */
+  private static void initializeInEachProcess(ClassNode type, MethodNode method) {
+    for (AbstractInsnNode at : method.instructions.toArray()) {
+      if (at instanceof MethodInsnNode call
+          && call.owner.equals("java/lang/System")
+          && call.name.equals("currentTimeMillis")) {
+        method.instructions.set(at, hook(call.name, call.desc));
+      }
+    }
+    if (method.name.equals("<clinit>")) {
+      method.name = StaticState.INITIALIZER;
+      method.access = Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
+      Bytecode.markInitializer(type, method, Bytecode.lockOf(type, method));
+      Bytecode.surround(
+          type,
+          method,
+          list(new InsnNode(Opcodes.ICONST_1), call("countInitializer", "(I)V")),
+          list(new InsnNode(Opcodes.ICONST_M1), call("countInitializer", "(I)V")));
+      Bytecode.runInsteadIf(
+          type,
+          method,
+          list(new LdcInsnNode(type.name), call("isInitialized", "(Ljava/lang/String;)Z")),
+          list(new InsnNode(Opcodes.RETURN)));
+    } else if ((method.access & Opcodes.ACC_STATIC) != 0 && method.instructions.size() > 0) {
+      method.instructions.insert(initialize(type.name));
+    }
+  }
+
+  private static MethodInsnNode initialize(String type) {
+    return new MethodInsnNode(Opcodes.INVOKESTATIC, type, StaticState.INITIALIZER, "()V");
+  }
+
   private static void rewriteMethod(ClassNode type, MethodNode method) {
+    if (JdkStatics.classes().contains(type.name)) {
+      initializeInEachProcess(type, method);
+    }
     String member = type.name + "." + method.name;
     if (method.name.equals("<clinit>") || REAL.contains(member)) {
+      hookFields(method, /* onlyOfClasses= */ true);
       Bytecode.surround(type, method, list(hook("leave", "()V")), list(hook("reenter", "()V")));
       return;
     }
@@ -237,6 +262,10 @@ public final class ProcessRewriter implements ClassFileTransformer {
       code.add(call(method.name, Type.getMethodDescriptor(parameters[1], parameters)));
       code.add(new VarInsnNode(Opcodes.ASTORE, 2));
       method.instructions.insert(code);
+    } else if (member.equals("java/lang/StackFrameInfo.getMethodName")) {
+      filterResult(method, "originalName");
+    } else if (member.equals("java/lang/StackFrameInfo.toStackTraceElement")) {
+      filterResult(method, "rename");
     } else if (type.name.contains("sun/management/") && isFigure(method.name, method.desc)) {
       // Programs call these methods through reflection, because some JVMs lack them.
       for (AbstractInsnNode at : method.instructions.toArray()) {
@@ -249,6 +278,15 @@ public final class ProcessRewriter implements ClassFileTransformer {
       InsnList code = isLinker ? list() : arguments(method);
       code.add(call(method.name, isLinker ? "()V" : method.desc));
       method.instructions.insert(code);
+    }
+  }
+
+  private static void filterResult(MethodNode method, String hook) {
+    Type result = Type.getReturnType(method.desc);
+    for (AbstractInsnNode at : method.instructions.toArray()) {
+      if (at.getOpcode() == Opcodes.ARETURN) {
+        method.instructions.insertBefore(at, call(hook, Type.getMethodDescriptor(result, result)));
+      }
     }
   }
 
@@ -314,17 +352,15 @@ public final class ProcessRewriter implements ClassFileTransformer {
 
   /** Hooks the fields of processes, and the calls whose results differ between JVMs. */
   public static void hookInstructions(MethodNode method) {
+    hookFields(method, /* onlyOfClasses= */ false);
     InsnList code = method.instructions;
     for (AbstractInsnNode at : code.toArray()) {
-      if (at instanceof FieldInsnNode field
-          && (at.getOpcode() == Opcodes.GETSTATIC || at.getOpcode() == Opcodes.PUTSTATIC)
-          && FIELDS.contains(field.owner + "." + field.name)) {
-        hookField(code, field);
-      } else if (at instanceof MethodInsnNode call && isMeasurement(call)) {
+      if (at instanceof MethodInsnNode call && isMeasurement(call)) {
         code.insert(at, measure(call.name, call.desc));
       } else if (at instanceof MethodInsnNode call
           && call.owner.equals("java/lang/StackTraceElement")
-          && call.name.equals("of")) {
+          && call.name.equals("of")
+          && call.desc.endsWith(STACK)) {
         code.insert(at, call("trim", "(" + STACK + ")" + STACK));
         if (method.name.equals("getOurStackTrace")) {
           code.insert(
@@ -343,6 +379,19 @@ public final class ProcessRewriter implements ClassFileTransformer {
     }
   }
 
+  /** Real threads need hooks only for those classes whose real fields are never set. */
+  private static void hookFields(MethodNode method, boolean onlyOfClasses) {
+    for (AbstractInsnNode at : method.instructions.toArray()) {
+      if (at instanceof FieldInsnNode field
+          && (at.getOpcode() == Opcodes.GETSTATIC || at.getOpcode() == Opcodes.PUTSTATIC)
+          && (onlyOfClasses
+              ? JdkStatics.classes().contains(field.owner)
+              : isOwn(field.owner, field.name))) {
+        hookField(method.instructions, field);
+      }
+    }
+  }
+
   private static void hookField(InsnList code, FieldInsnNode field) {
     boolean isPrimitive = field.desc.length() == 1;
     String type = !isPrimitive ? "Ljava/lang/Object;" : field.desc.equals("J") ? "J" : "I";
@@ -355,11 +404,19 @@ public final class ProcessRewriter implements ClassFileTransformer {
     if (!isPrimitive) {
       hook.add(new TypeInsnNode(Opcodes.CHECKCAST, Type.getType(field.desc).getInternalName()));
     }
+    boolean isOfClass = JdkStatics.classes().contains(field.owner);
+    if (isOfClass) {
+      code.insertBefore(field, initialize(field.owner));
+    }
     if (reads) {
       code.insert(field, hook);
     } else {
       hook.insert(new FieldInsnNode(Opcodes.GETSTATIC, field.owner, field.name, field.desc));
       code.insertBefore(field, hook);
+      if (isOfClass) {
+        // The real field may be final.
+        code.set(field, new InsnNode(type.equals("J") ? Opcodes.POP2 : Opcodes.POP));
+      }
     }
   }
 

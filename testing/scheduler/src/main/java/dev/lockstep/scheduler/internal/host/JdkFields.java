@@ -14,9 +14,8 @@ import java.io.PrintStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Hashtable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,11 +24,11 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
-import javax.management.MBeanServerFactory;
+import javax.management.JMException;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +51,25 @@ final class JdkFields {
                   + " sun.arch.data.model sun.cpu.endian java.net.preferIPv4Stack")
               .split(" ", -1));
 
+  static final String PROPERTIES = "java/lang/System.props";
+
+  /** The fields of {@link JdkStatics#classes} for real threads, which use them only by the way. */
+  static final JdkFields REAL = new JdkFields(null, Collections.synchronizedMap(new HashMap<>()));
+
+  /** The number of the JDK's initialisers that are running. */
+  int initializers;
+
   private final @Nullable SimulatedProcess process;
-  private final Map<String, @Nullable Object> values = new HashMap<>();
+  private final Map<String, @Nullable Object> values;
   private final List<Output> outputs = new ArrayList<>();
 
   JdkFields(@Nullable SimulatedProcess process) {
+    this(process, new HashMap<>());
+  }
+
+  private JdkFields(@Nullable SimulatedProcess process, Map<String, @Nullable Object> values) {
     this.process = process;
+    this.values = values;
   }
 
   /** Returns the fields of the simulated thread that calls. */
@@ -68,24 +80,33 @@ final class JdkFields {
 
   /**
    * Returns the fields that hold the caller's value of a field. A class registers itself only once,
-   * so processes that share the task's classes share its fields too, except for their streams. They
-   * share their properties only with each other, because the task has the real ones.
+   * so processes that share the task's classes share its fields too, except for those that are
+   * bound to a host. They share their properties only with each other, because the task has the
+   * real ones.
    */
   static JdkFields holding(String field) {
+    if (!Hooks.isSimulated()) {
+      return REAL;
+    }
     SimulatedProcess process = SimulatedProcess.current();
     if (process == null || !process.command.sharesClasses()) {
       return current();
     }
     Hosts hosts = Hosts.current();
-    if (field.equals("java/lang/System.props")) {
+    if (field.equals(PROPERTIES)) {
       if (hosts.sharedProperties == null) {
         hosts.sharedProperties = process.fields;
       }
       return hosts.sharedProperties;
     }
-    // A connection belongs to the host that has opened it.
-    boolean isOwn = field.startsWith("java/lang/System.") || field.startsWith("sun/net/www/");
-    return isOwn ? process.fields : hosts.taskFields;
+    return JdkStatics.isBoundToHost(field) ? process.fields : hosts.taskFields;
+  }
+
+  /**
+   * Returns whether the caller must now run the initialiser of one of {@link JdkStatics#classes}.
+   */
+  boolean claimInitializer(String type) {
+    return values.putIfAbsent(type, type) == null;
   }
 
   @Nullable Object get(String field, @Nullable Object real) {
@@ -94,12 +115,28 @@ final class JdkFields {
       // The field is null while its value is being made, as it is in a static initialiser.
       values.put(field, null);
       try {
-        value = initialValue(field.substring(field.lastIndexOf('/') + 1), real);
-      } catch (IOException | GeneralSecurityException | ReflectiveOperationException e) {
+        value =
+            switch (JdkStatics.start(field)) {
+              case UNSET -> null;
+              case SAME -> real;
+              case NEW -> newInstance(Objects.requireNonNull(real));
+              case COPY -> copy(Objects.requireNonNull(real));
+              case COMPUTED -> compute(field.substring(field.lastIndexOf('/') + 1), real);
+            };
+      } catch (IOException
+          | GeneralSecurityException
+          | JMException
+          | ReflectiveOperationException e) {
         values.remove(field);
         throw new IllegalStateException("The process cannot initialise " + field + ": " + e, e);
       }
       values.put(field, value);
+    }
+    if (value instanceof Properties own && initializers > 0 && field.equals(PROPERTIES)) {
+      // A property that the JDK reads once may also be set on the test's JVM.
+      var both = new Properties((Properties) real);
+      both.putAll(own);
+      return both;
     }
     return value;
   }
@@ -108,45 +145,37 @@ final class JdkFields {
     values.put(field, value);
   }
 
-  @SuppressWarnings("JdkObsolete") // The types are those of the JDK's fields.
-  private @Nullable Object initialValue(String field, @Nullable Object real)
-      throws IOException, GeneralSecurityException, ReflectiveOperationException {
+  private static Object newInstance(Object real) throws ReflectiveOperationException {
+    var constructor = real.getClass().getDeclaredConstructor();
+    constructor.setAccessible(true);
+    return constructor.newInstance();
+  }
+
+  private static Object copy(Object real) {
+    return switch (real) {
+      case Properties properties -> properties.clone();
+      case Map<?, ?> map -> new ConcurrentHashMap<>(map);
+      default -> new CopyOnWriteArrayList<>((List<?>) real);
+    };
+  }
+
+  private @Nullable Object compute(String field, @Nullable Object real)
+      throws IOException, GeneralSecurityException, JMException, ReflectiveOperationException {
     return switch (field) {
       case "System.props" -> properties((Properties) real);
       case "System.out", "System.err" ->
           process == null ? real : new PrintStream(output(field.endsWith("err")), true, UTF_8);
       case "System.in" -> InputStream.nullInputStream();
-      case "Security.props" -> real instanceof Properties all ? all.clone() : null;
-      case "URL.handlers" -> new Hashtable<>();
       case "Locale.defaultLocale", "Locale.defaultDisplayLocale", "Locale.defaultFormatLocale" ->
           Locale.US;
       case "LogManager.manager" -> logManager();
       case "Logger.global" -> new Logger(Logger.GLOBAL_LOGGER_NAME, null) {};
-      // The beans of the real JVM are left out, because their figures differ between runs.
-      case "ManagementFactory.platformMBeanServer" -> MBeanServerFactory.createMBeanServer();
-      case "MBeanServerFactory.mBeanServerList" -> new ArrayList<>();
-      case "DriverManager.registeredDrivers" -> new CopyOnWriteArrayList<>();
+      case "ManagementFactory.platformMBeanServer" -> PlatformBean.newServer();
+      case "Monitor.scheduler" ->
+          Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
       case "SSLContext.defaultContext" -> sslContext();
-      case "HttpClient.kac", "HttpsClient.kac", "KeepAliveStream.queue" -> {
-        var constructor = Objects.requireNonNull(real).getClass().getDeclaredConstructor();
-        constructor.setAccessible(true);
-        yield constructor.newInstance();
-      }
-      case "HttpClientImpl.CLIENT_IDS" -> new AtomicLong();
-      case "ObjectInputFilter$Config.serialFilterFactoryNoReplace" -> new AtomicBoolean();
-      case "FileHandler.locks" -> new HashSet<>();
-      case "JarFileFactory.fileCache", "JarFileFactory.urlCache" -> new HashMap<>();
-      case "URLConnection.defaultCaching" -> new ConcurrentHashMap<>();
-      case "UID.lastTime" -> Hooks.currentTimeMillis();
-      case "Providers.providerList",
-          "ObjectInputFilter$Config.serialFilter",
-          "ObjectInputFilter$Config.serialFilterFactory",
-          "HttpURLConnection.followRedirects",
-          "URLConnection.defaultUseCaches",
-          "ProxySelector.theProxySelector",
-          "HttpsURLConnection.defaultHostnameVerifier" ->
-          real;
-      default -> null;
+      case "HttpClientImpl.ASYNC_POOL" -> ForkJoinPool.commonPool();
+      default -> throw new IllegalArgumentException(field);
     };
   }
 

@@ -4,6 +4,7 @@ import dev.lockstep.scheduler.internal.run.RunOptions;
 import dev.lockstep.scheduler.internal.runtime.Coroutine;
 import dev.lockstep.scheduler.internal.runtime.Hooks;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
+import dev.lockstep.scheduler.internal.runtime.StaticState;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,8 +60,22 @@ public final class ProcessHooks {
 
   // The JDK's static fields
 
+  private static boolean usesReal(String field) {
+    return !Hooks.isSimulated() && JdkStatics.fields().contains(field);
+  }
+
+  /** Returns whether one of {@link JdkStatics#classes} needs no initialisation by the caller. */
+  public static boolean isInitialized(String type) {
+    return !JdkFields.holding(type).claimInitializer(type);
+  }
+
+  /** Counts the beginning or the end of the initialiser of one of {@link JdkStatics#classes}. */
+  public static void countInitializer(int change) {
+    JdkFields.holding(JdkFields.PROPERTIES).initializers += change;
+  }
+
   public static @Nullable Object get(@Nullable Object real, String field) {
-    return Hooks.isSimulated() ? JdkFields.holding(field).get(field, real) : real;
+    return usesReal(field) ? real : JdkFields.holding(field).get(field, real);
   }
 
   public static long get(long real, String field) {
@@ -73,7 +88,7 @@ public final class ProcessHooks {
 
   /** Returns the value that the real field must get. */
   public static @Nullable Object put(@Nullable Object value, @Nullable Object real, String field) {
-    if (!Hooks.isSimulated()) {
+    if (usesReal(field)) {
       return value;
     }
     JdkFields.holding(field).put(field, value);
@@ -288,7 +303,7 @@ public final class ProcessHooks {
     };
   }
 
-  /** Removes the scheduler's frames from the stack of an exception. */
+  /** Returns the stack that an exception would have in a JVM without the scheduler. */
   public static StackTraceElement[] trim(StackTraceElement[] stack) {
     if (!Hooks.isSimulated()) {
       return stack;
@@ -299,11 +314,29 @@ public final class ProcessHooks {
       if (type.equals(Coroutine.OnCarrier.class.getName())) {
         break;
       }
-      if (!type.startsWith(SCHEDULER)) {
-        frames.add(frame);
+      // Only a reused class calls its own initialiser.
+      boolean isCallOfInitializer =
+          !frames.isEmpty()
+              && frames.getLast().getMethodName().equals("<clinit>")
+              && frames.getLast().getClassName().equals(type);
+      if (!type.startsWith(SCHEDULER) && !isCallOfInitializer) {
+        frames.add(rename(frame));
       }
     }
     return frames.toArray(new StackTraceElement[0]);
+  }
+
+  /** Returns a frame with the method's {@link #originalName}. */
+  public static StackTraceElement rename(StackTraceElement frame) {
+    return frame.getMethodName().equals(StaticState.INITIALIZER)
+        ? new StackTraceElement(
+            frame.getClassName(), "<clinit>", frame.getFileName(), frame.getLineNumber())
+        : frame;
+  }
+
+  /** Returns the name that a method has in the class file. Netty looks for {@code <clinit>}. */
+  public static String originalName(String method) {
+    return method.equals(StaticState.INITIALIZER) ? "<clinit>" : method;
   }
 
   /** Sorts the members that the JVM lists in the order of the addresses of their names. */

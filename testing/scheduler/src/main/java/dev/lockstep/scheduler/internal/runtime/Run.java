@@ -29,6 +29,9 @@ final class Run {
   /** The targets of weak and soft references, which the collector must not clear during a run. */
   final List<Object> retained = new ArrayList<>();
 
+  /** The threads that wait in a {@link java.lang.ref.ReferenceQueue}. */
+  final WaitQueue referenceWaiters = new WaitQueue();
+
   final ThrownExceptions exceptions = new ThrownExceptions();
   final List<UnreadException.Summary> unread = new ArrayList<>();
   final List<Event> events = new ArrayList<>();
