@@ -407,6 +407,7 @@ final class Campaign {
     text.append(runs > 1 ? symptoms.table() : "");
     if (!nativeCode.isEmpty()) {
       text.append("native code, which is not simulated: " + String.join(", ", nativeCode) + "\n");
+      text.append("  It uses the real machine's files, and cannot open those of Host.path.\n");
     }
     if (runsWithExits > 0 && runs > 1) {
       text.append("exits: a process ended by itself in " + runsWithExits + " of the runs\n");

@@ -5,7 +5,9 @@ import static dev.lockstep.scheduler.internal.disk.RegularFile.PAGE_BYTES;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -50,8 +52,7 @@ final class DirtyPages {
       long size = RegularFile.pageStart(torn.position + random.nextInt(torn.length));
       torn.storeSize(size > Math.max(torn.position, torn.oldSize) ? size : 0);
     }
-    double lostShare = Journal.lostShare(random);
-    pages.forEach((page, writes) -> storeVersion(page, writes, firstLostSerial, lostShare));
+    storeSomePages(firstLostSerial);
     // An append to a block that the file has already changes the size without waiting for its
     // bytes, so that the file can end in zeros.
     long size = file.storedSize();
@@ -64,13 +65,28 @@ final class DirtyPages {
     inBlock.subList(0, grown).forEach(write -> write.storeSize(blockEnd));
   }
 
-  /** Stores a page as it was at some moment, whatever happens to the other pages. */
-  private void storeVersion(long page, List<Write> writes, long firstLostSerial, double lostShare) {
-    int possible =
-        (int) writes.stream().takeWhile(w -> !w.allocates || w.serial < firstLostSerial).count();
-    int kept = random.nextBoolean() ? possible : random.nextInt(possible + 1);
-    kept = random.nextDouble() < lostShare ? 0 : kept;
-    for (int i = kept; i < writes.size(); i++) {
+  /** Stores each page as it was at some moment, whatever happens to the other pages. */
+  private void storeSomePages(long firstLostSerial) {
+    List<Map.Entry<Long, List<Write>>> byAge = new ArrayList<>(pages.entrySet());
+    byAge.sort(Comparator.comparingLong(page -> page.getValue().getLast().serial));
+    // A missing sync between two writes shows only if the later one survives alone.
+    boolean keepsNewest = byAge.size() > 1 && random.nextInt(3) > 0;
+    int firstKept = keepsNewest ? random.nextInt(1, byAge.size()) : 0;
+    double lostShare = keepsNewest ? 0 : Journal.lostShare(random);
+    for (int i = 0; i < byAge.size(); i++) {
+      List<Write> writes = byAge.get(i).getValue();
+      int possible =
+          (int) writes.stream().takeWhile(w -> !w.allocates || w.serial < firstLostSerial).count();
+      int kept = keepsNewest || random.nextBoolean() ? possible : random.nextInt(possible + 1);
+      boolean isLost = i < firstKept || random.nextDouble() < lostShare;
+      storeVersion(byAge.get(i).getKey(), writes, isLost ? 0 : kept);
+    }
+  }
+
+  /** Stores at least the given number of writes to a page. */
+  private void storeVersion(long page, List<Write> writes, int least) {
+    int kept = least;
+    for (int i = least; i < writes.size(); i++) {
       // The file has grown by writing this page back.
       Write write = writes.get(i);
       if (Math.min(write.storedSize, page + PAGE_BYTES) > Math.max(write.oldSize, page)) {

@@ -91,12 +91,6 @@ public final class Disk {
     this.host = host;
     random = Simulation.random("disk of " + host);
     randomDevice = Simulation.random("random device of " + host);
-    Simulation.onEvent(
-        event -> {
-          if (event.kind() == Event.Kind.NATIVE_LIBRARY && event.host().equals(host)) {
-            nativeWrites.observe();
-          }
-        });
     hashSeed = Simulation.random("listings of " + host).nextLong();
     startEpochNanos = (Hooks.currentTimeMillis() - Simulation.nowNanos() / 1_000_000) * 1_000_000;
     Hooks.leave();

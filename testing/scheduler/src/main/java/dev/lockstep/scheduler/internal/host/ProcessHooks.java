@@ -3,6 +3,7 @@ package dev.lockstep.scheduler.internal.host;
 import dev.lockstep.scheduler.internal.run.RunOptions;
 import dev.lockstep.scheduler.internal.runtime.Coroutine;
 import dev.lockstep.scheduler.internal.runtime.Hooks;
+import dev.lockstep.scheduler.internal.runtime.NativeWrites;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import dev.lockstep.scheduler.internal.runtime.StaticState;
 import java.io.FileDescriptor;
@@ -229,12 +230,12 @@ public final class ProcessHooks {
 
   /** Returns the file that {@code System.load} must load. */
   public static String load0(Class<?> caller, String file) throws IOException {
-    if (SimulatedProcess.current() == null || isInJdk(caller)) {
+    if (isInJdk(caller)) {
       return file;
     }
     Path path = Path.of(file);
     loadLibrary0(caller, String.valueOf(path.getFileName()));
-    if (!Files.isRegularFile(path)) {
+    if (SimulatedProcess.current() == null || !Files.isRegularFile(path)) {
       return file;
     }
     // The JVM binds a file to one class loader, and each process needs its own native state.
@@ -250,8 +251,18 @@ public final class ProcessHooks {
   }
 
   public static void loadLibrary0(Class<?> caller, String name) {
+    if (!isInJdk(caller)) {
+      // A library may load its native code outside the simulation, as SQLite does. The seed
+      // does not decide the file's name then.
+      String shown = Hooks.isSimulated() ? name : "a library that " + caller.getName() + " loads";
+      Hooks.inside(() -> noteLibrary(shown));
+      NativeWrites.observe();
+    }
+  }
+
+  private static void noteLibrary(String name) {
     SimulatedProcess process = SimulatedProcess.current();
-    if (process != null && !isInJdk(caller)) {
+    if (process != null) {
       if (name.contains("netty_")) {
         throw new UnsatisfiedLinkError(
             name
@@ -273,6 +284,7 @@ public final class ProcessHooks {
               .filter(name -> !name.startsWith(SCHEDULER))
               .findFirst()
               .orElse("the program");
+      NativeWrites.observe();
       process.reportNativeCode("a function that " + caller + " has linked with java.lang.foreign");
     }
   }

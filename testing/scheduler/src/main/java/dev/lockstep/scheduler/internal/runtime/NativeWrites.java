@@ -20,13 +20,13 @@ public final class NativeWrites {
 
   private static @Nullable RandomAccessFile counters;
 
-  /** The host that answers for the bytes since {@link #seenBytes}, if it is observed. */
+  /** The host that answers for the bytes since {@link #seenBytes}. */
   private static @Nullable NativeWrites running;
 
+  private static boolean isObserving;
   private static long seenBytes;
   private static boolean isReading;
 
-  private boolean isObserved;
   private boolean isFound;
 
   /** Makes this object answer for the threads of a process. */
@@ -34,10 +34,16 @@ public final class NativeWrites {
     group.nativeWrites = this;
   }
 
-  /** Begins the observation, which costs too much for a host without native code. */
-  public void observe() {
-    isObserved = true;
-    switchTo(Hooks.self());
+  /**
+   * Begins to observe all hosts, which costs a system call at each switch between them. It lasts
+   * for the JVM's life, because a class that all runs share loads its native code only once.
+   */
+  public static void observe() {
+    isObserving = true;
+    SimulatedThread self = Hooks.caller();
+    if (self != null) {
+      switchTo(self);
+    }
   }
 
   /** Returns whether native code has written, or Linux does not tell. */
@@ -51,7 +57,7 @@ public final class NativeWrites {
   static void switchTo(@Nullable SimulatedThread thread) {
     NativeWrites host =
         thread == null || thread.realSections > 0 ? null : thread.group.nativeWrites;
-    NativeWrites next = host != null && host.isObserved && !host.isFound ? host : null;
+    NativeWrites next = isObserving && host != null && !host.isFound ? host : null;
     NativeWrites previous = running;
     if (next != previous && !isReading) {
       running = next;
