@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -86,6 +88,13 @@ final class Campaign {
 
   private final Set<String> nativeCode = new TreeSet<>();
   private int runsWithExits;
+
+  /** The reasons of the inconclusive runs that were repeated with fresh classes. */
+  private final Set<ResultCode> comparedReasons = EnumSet.noneOf(ResultCode.class);
+
+  /** The seed of the run since which no process reuses classes. */
+  private OptionalLong freshClassesSeed = OptionalLong.empty();
+
   private final Symptoms symptoms;
 
   /** The traced nodes that have logged no event in any run, or null before the first run. */
@@ -168,12 +177,16 @@ final class Campaign {
   }
 
   private CheckedRun next(int index) throws IOException, InterruptedException {
-    CheckedRun found = plan.schedule().isPresent() ? nextScheduled(index) : nextRandom(index);
+    CheckedRun found = attempt(index, plan.output());
     boolean isKnown = symptoms.isKnown(found);
     boolean isRepeat = found.verdict() == Verdict.VIOLATED && !symptoms.isFirst(found);
     // A confirmation on hosts starts a JVM, so each symptom gets only one.
     boolean isUnconfirmed = isKnown || (hasHosts && isRepeat);
     CheckedRun run = isUnconfirmed ? found : confirmed(found);
+    if (isCausedByReuse(index, found, run)) {
+      useFreshClasses(found);
+      return next(index);
+    }
     symptoms.add(run);
     HostResults hosts = run.recording().hosts();
     if (run.recording().hasLogs() && !run.recording().isBroken()) {
@@ -210,18 +223,57 @@ final class Campaign {
         .sum();
   }
 
-  private CheckedRun nextScheduled(int index) throws IOException, InterruptedException {
+  /**
+   * Returns whether an inconclusive run differs with fresh classes, but keeps its verdict with
+   * reused ones. Each reason gets only one such test.
+   *
+   * @param confirmed the run that was found, or the result of its replay
+   */
+  private boolean isCausedByReuse(int index, CheckedRun found, CheckedRun confirmed)
+      throws IOException, InterruptedException {
+    if (!hasHosts
+        || freshClassesSeed.isPresent()
+        || symptoms.isKnown(found)
+        || confirmed.reasonCode().filter(comparedReasons::add).isEmpty()) {
+      return false;
+    }
+    Path scratch = found.folder().resolve("comparison");
+    try {
+      runner.reuseClasses(false);
+      CheckedRun fresh = attempt(index, scratch);
+      runner.reuseClasses(true);
+      return (fresh.verdict() != found.verdict()
+              || RunLogs.difference(found.folder(), fresh.folder()).isPresent())
+          && attempt(index, scratch).verdict() == found.verdict();
+    } finally {
+      Folders.delete(scratch);
+    }
+  }
+
+  private void useFreshClasses(CheckedRun differing) {
+    runner.reuseClasses(false);
+    if (freshClassesSeed.isEmpty()) {
+      freshClassesSeed = OptionalLong.of(differing.recording().played().seed());
+    }
+  }
+
+  private CheckedRun attempt(int index, Path parent) throws IOException, InterruptedException {
+    return plan.schedule().isPresent() ? nextScheduled(index, parent) : nextRandom(index, parent);
+  }
+
+  private CheckedRun nextScheduled(int index, Path parent)
+      throws IOException, InterruptedException {
     Schedule given = plan.schedule().orElseThrow();
     // In virtual time, the same seed would only repeat the first run.
     long seed = given.seed() + (hasVirtualTime ? index * plan.stride() : 0);
-    return replay(new Schedule(seed, given.steps()), plan.output().resolve("run-" + (index + 1)));
+    return replay(new Schedule(seed, given.steps()), parent.resolve("run-" + (index + 1)));
   }
 
-  private CheckedRun nextRandom(int index) throws IOException, InterruptedException {
+  private CheckedRun nextRandom(int index, Path parent) throws IOException, InterruptedException {
     long seed = plan.seed() + index * plan.stride();
     Duration left = index == 0 ? plan.time() : timeLeft();
     Duration length = !hasVirtualTime && left.compareTo(MAX_RUN_LENGTH) < 0 ? left : MAX_RUN_LENGTH;
-    Path folder = plan.output().resolve("seed-" + seed);
+    Path folder = parent.resolve("seed-" + seed);
     CheckedRun run = check(perform(runner, seed, Optional.empty(), length, folder), folder);
     enabledPatterns.addAll(run.recording().enabledPatterns());
     run.recording().played().steps().forEach(step -> playedSteps.add(step.name()));
@@ -271,6 +323,7 @@ final class Campaign {
       // A program may run differently in a used JVM, but fail alike in each new one.
       CheckedRun fresh = check(replay, folder);
       if (fresh.failsLike(run)) {
+        useFreshClasses(run);
         return confirmed(fresh, /* mayBeReplaced= */ false);
       }
     }
@@ -409,6 +462,10 @@ final class Campaign {
       text.append("native code, which is not simulated: " + String.join(", ", nativeCode) + "\n");
       text.append("  It uses the real machine's files, and cannot open those of Host.path.\n");
     }
+    freshClassesSeed.ifPresent(
+        seed ->
+            text.append("classes: seed " + seed + " ran differently with reused classes, so each")
+                .append(" later process loaded its classes again, which is slower\n"));
     if (runsWithExits > 0 && runs > 1) {
       text.append("exits: a process ended by itself in " + runsWithExits + " of the runs\n");
     }

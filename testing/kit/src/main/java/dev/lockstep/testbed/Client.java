@@ -68,8 +68,8 @@ public final class Client {
   private final String name;
   private final RandomGenerator random;
   private volatile String node;
-  private volatile @Nullable AutoCloseable connection;
-  private final Map<String, AutoCloseable> nodeConnections = new TreeMap<>();
+  private volatile @Nullable Object connection;
+  private final Map<String, Object> nodeConnections = new TreeMap<>();
   private Optional<Node> requested = Optional.empty();
   private int process;
   private int values;
@@ -107,13 +107,13 @@ public final class Client {
 
   /**
    * Returns this client's connection, which {@code opener} creates at the first call. The test bed
-   * closes it at the end of the run.
+   * closes it at the end of the run, if it is {@link AutoCloseable}.
    *
    * @throws CallFailedException if {@code opener} fails. The next call tries again
    */
   @SuppressWarnings("unchecked") // A client has one connection, and therefore one type.
-  public <C extends AutoCloseable> C connection(Callable<C> opener) throws CallFailedException {
-    AutoCloseable open = connection;
+  public <C> C connection(Callable<C> opener) throws CallFailedException {
+    Object open = connection;
     if (open == null) {
       run.clients.noteConnection(this);
       open = open(opener);
@@ -130,8 +130,8 @@ public final class Client {
    * @throws CallFailedException if {@code opener} fails
    */
   @SuppressWarnings("unchecked") // The connections of a client have one type.
-  public <C extends AutoCloseable> C nodeConnection(Callable<C> opener) throws CallFailedException {
-    AutoCloseable open = nodeConnections.get(node);
+  public <C> C nodeConnection(Callable<C> opener) throws CallFailedException {
+    Object open = nodeConnections.get(node);
     if (open == null) {
       run.clients.noteConnection(this);
       open = open(opener);
@@ -241,12 +241,15 @@ public final class Client {
   }
 
   void closeConnection() throws Exception {
-    AutoCloseable open = connection;
-    if (open != null) {
-      open.close();
+    close(connection);
+    for (Object ofNode : List.copyOf(nodeConnections.values())) {
+      close(ofNode);
     }
-    for (AutoCloseable ofNode : List.copyOf(nodeConnections.values())) {
-      ofNode.close();
+  }
+
+  private static void close(@Nullable Object connection) throws Exception {
+    if (connection instanceof AutoCloseable open) {
+      open.close();
     }
   }
 
@@ -281,8 +284,7 @@ public final class Client {
     if (Failures.isMistake(cause, run.glue())) {
       run.abort("the operation " + function + " failed", cause);
     }
-    AutoCloseable broken = nodeConnections.remove(node);
-    if (broken != null) {
+    if (nodeConnections.remove(node) instanceof AutoCloseable broken) {
       closeInBackground(broken);
     }
     run.clients.noteFailure(function, node, cause);

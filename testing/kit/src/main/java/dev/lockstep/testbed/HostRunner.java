@@ -50,6 +50,7 @@ final class HostRunner implements Runner, AutoCloseable {
   private final Set<String> withoutPoints = new TreeSet<>();
   private @Nullable ScheduledJvm jvm;
   private long endedProcessorMillis;
+  private boolean reusesClasses = true;
 
   HostRunner(Settings.OfRun settings, HostSettings hosts, @Nullable SpecClients clients) {
     this.clients = clients;
@@ -59,8 +60,12 @@ final class HostRunner implements Runner, AutoCloseable {
 
   @Override
   public Recording perform(Job job) throws IOException, InterruptedException {
-    // Each process has its own static fields, but takes over the compiled code of an ended one.
-    return perform(job, RunOptions.Reuse.CODE);
+    return perform(job, reusesClasses ? RunOptions.Reuse.CODE : RunOptions.Reuse.NOTHING);
+  }
+
+  @Override
+  public void reuseClasses(boolean reuses) {
+    reusesClasses = reuses;
   }
 
   @Override

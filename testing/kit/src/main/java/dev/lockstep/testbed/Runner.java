@@ -28,6 +28,9 @@ interface Runner {
     return perform(job);
   }
 
+  /** Sets whether a process on a host may take over the classes of one that has ended. */
+  default void reuseClasses(boolean reuses) {}
+
   /** Returns the processor time of the child JVMs that have ended, if it is known. */
   default long endedProcessorMillis() {
     return 0;

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.history.model.Model;
 import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
+import java.lang.invoke.MethodHandles;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -253,6 +257,30 @@ final class HostsTest {
 
     assertThat(result.toString()).contains("the logs show a violation, but the replay differs");
     assertThat(result.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+  }
+
+  @Test
+  @Tag("long")
+  void a_search_goes_on_with_fresh_classes_if_a_run_differs_with_them() throws Exception {
+    for (boolean isViolation : List.of(true, false)) {
+      TestBed<Void> bed = bed(1, host -> host.start(HostsTest::serveOncePerLoader));
+      TestBedResult result =
+          (isViolation ? bed.requireRecovery(Duration.ofSeconds(2)) : bed)
+              .history(Model.REGISTER)
+              .schedule("sleep 200\nstop n1\nstart n1\nsleep 200")
+              .runs(2)
+              .run();
+
+      assertThat(result.toString())
+          .contains("test: holds (2 runs", "ran differently with reused classes");
+    }
+  }
+
+  /** Defines a class, which fails in a loader that has it already. */
+  private static void serveOncePerLoader() throws Exception {
+    MethodHandles.lookup()
+        .defineClass(ClassFile.of().build(ClassDesc.of("dev.lockstep.testbed.Generated"), _ -> {}));
+    LineStore.main(new String[0]);
   }
 
   @Test

@@ -63,8 +63,9 @@ public final class SocketCalls {
     SocketTable process = SimulatedGroup.attached(SocketTable.class);
     if (process == null) {
       throw SystemCalls.refuse(
-          "opens a socket or a selector, but belongs to no host. Open it in a process of a host,"
-              + " and not on a thread that the static initialiser of a shared class has started.");
+          "opens a socket or a selector, but belongs to no host. Open it in a process of a host."
+              + " For a static field of the test, such as an HTTP client, use client.connection"
+              + " instead.");
     }
     return process;
   }
