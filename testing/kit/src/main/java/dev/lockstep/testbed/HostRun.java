@@ -1,6 +1,7 @@
 package dev.lockstep.testbed;
 
 import dev.lockstep.common.internal.faults.Transmission;
+import dev.lockstep.scheduler.internal.disk.DiskModel;
 import dev.lockstep.scheduler.internal.run.Event;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import dev.lockstep.testbed.internal.Schedule;
@@ -333,7 +334,10 @@ final class HostRun extends Run<Void> {
     } else {
       machine.disk().afterChange(count, action);
     }
+    workload.prefersOverwrites =
+        step.startsWith("power-off") && !DiskModel.named(options.diskModel).isOfFirstRelease();
     loop.await(() -> hasFired[0] || !machine.isUp(), MAX_TRIGGER_MILLIS);
+    workload.prefersOverwrites = false;
     if (!hasFired[0]) {
       machine.disk().disarm();
       fault.accept(machine);

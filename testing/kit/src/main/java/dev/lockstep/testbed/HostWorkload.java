@@ -26,6 +26,9 @@ final class HostWorkload {
 
   final int maxPauseMillis;
 
+  /** Whether the power is about to fail during a write. Damage to a new key would not show. */
+  boolean prefersOverwrites;
+
   private final HostRun run;
   private final int writesPerKey;
   private final Set<Object> keys = new LinkedHashSet<>();
@@ -56,12 +59,13 @@ final class HostWorkload {
       return access;
     }
     RandomGenerator random = client.random();
-    if (writes == 0 || random.nextBoolean()) {
+    boolean overwrites = prefersOverwrites && writes > 0 && random.nextInt(4) > 0;
+    if (!overwrites && (writes == 0 || random.nextBoolean())) {
       return newWrite();
     }
     int count = Math.ceilDiv(writes, writesPerKey);
     int age = random.nextInt(random.nextBoolean() ? count : Math.min(count, RECENT_KEYS));
-    return new Client.Access("k" + (count - 1 - age), /* isRead= */ true);
+    return new Client.Access("k" + (count - 1 - age), /* isRead= */ !overwrites);
   }
 
   private Client.Access newWrite() {

@@ -351,7 +351,7 @@ public final class Disk {
   /** Returns the names in a directory. Like ext4, it orders them by a hash with a random seed. */
   List<String> list(FileTree.Place place) {
     List<String> names = new ArrayList<>(tree.list(place));
-    if (!place.isShared() && !journal.model.sortsListings()) {
+    if (!place.isShared() && !journal.model.isOfFirstRelease()) {
       names.sort(
           Comparator.comparingLong(
               name -> new SplittableRandom(hashSeed + name.hashCode()).nextLong()));

@@ -46,7 +46,8 @@ public enum DiskModel {
     return this == EXT4 || this == EXT4_PREFIX;
   }
 
-  boolean sortsListings() {
+  /** Returns whether this model serves stored schedules, whose runs must stay as they were. */
+  public boolean isOfFirstRelease() {
     return this == ofFirstRelease();
   }
 }
