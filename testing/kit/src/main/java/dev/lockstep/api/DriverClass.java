@@ -3,6 +3,7 @@ package dev.lockstep.api;
 import dev.lockstep.driver.internal.AdapterException;
 import dev.lockstep.driver.internal.ClosedPackages;
 import dev.lockstep.driver.internal.ObservedValues;
+import dev.lockstep.driver.internal.ParameterValues;
 import dev.lockstep.driver.internal.StepScript;
 import dev.lockstep.driver.internal.binding.ActionTree;
 import dev.lockstep.junit.Calls;
@@ -22,7 +23,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +76,7 @@ final class DriverClass {
     Set<String> problems = new TreeSet<>();
     Set<List<Object>> overridden = new HashSet<>();
     List<AccessibleObject> members =
-        hierarchy(type).stream()
+        ParameterValues.hierarchy(type).stream()
             .flatMap(
                 owner ->
                     Stream.<AccessibleObject>concat(
@@ -232,18 +232,6 @@ final class DriverClass {
     }
     return !overridden.add(List.of(method.getName(), List.of(method.getParameterTypes())))
         || method.isBridge();
-  }
-
-  /** Returns a class, its superclasses, and then their interfaces. */
-  private static Set<Class<?>> hierarchy(Class<?> type) {
-    List<Class<?>> types = new ArrayList<>();
-    for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-      types.add(each);
-    }
-    for (int i = 0; i < types.size(); i++) {
-      types.addAll(List.of(types.get(i).getInterfaces()));
-    }
-    return new LinkedHashSet<>(types);
   }
 
   private void bind(AccessibleObject element) {

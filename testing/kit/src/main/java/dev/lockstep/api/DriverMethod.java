@@ -1,6 +1,7 @@
 package dev.lockstep.api;
 
 import dev.lockstep.driver.internal.AdapterException;
+import dev.lockstep.driver.internal.FutureResults;
 import dev.lockstep.driver.internal.ParameterValues;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.value.TlaValue;
@@ -79,10 +80,7 @@ final class DriverMethod {
     try {
       return method.invoke(driver, convert(values));
     } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw e.getCause() instanceof Exception thrown ? thrown : e;
+      throw FutureResults.causeOf(e);
     }
   }
 

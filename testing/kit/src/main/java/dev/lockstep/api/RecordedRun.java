@@ -182,26 +182,27 @@ final class RecordedRun {
     if (log != null) {
       log.close();
       String text = Objects.requireNonNull(buffer).toString(UTF_8);
-      return new Transcript(
-          /* isHistory= */ false,
-          text,
-          lossOf(log),
-          /* isEmpty= */ text.indexOf('\n') == text.length() - 1,
-          log.unendedCalls(),
-          describe(gravest(log.callFailures())));
+      return transcriptOf(log, text, /* isEmpty= */ text.indexOf('\n') == text.length() - 1);
     }
     if (history == null) {
       return null;
     }
     var text = new StringWriter();
     history.closeAndWrite(text, onLateEvent);
+    return transcriptOf(history, text.toString());
+  }
+
+  private Transcript transcriptOf(TraceLog closed, String text, boolean isEmpty) {
+    Failure failure = describe(gravest(closed.callFailures()));
     return new Transcript(
-        /* isHistory= */ true,
-        text.toString(),
-        history.loss(),
-        /* isEmpty= */ !history.hasResponse(),
-        history.unendedOperations(),
-        describe(gravest(history.failures())));
+        /* isHistory= */ false, text, lossOf(closed), isEmpty, closed.unendedCalls(), failure);
+  }
+
+  private Transcript transcriptOf(ClientHistory closed, String text) {
+    Failure failure = describe(gravest(closed.failures()));
+    boolean isEmpty = !closed.hasResponse();
+    return new Transcript(
+        /* isHistory= */ true, text, closed.loss(), isEmpty, closed.unendedOperations(), failure);
   }
 
   /**
@@ -252,27 +253,13 @@ final class RecordedRun {
     if (log != null) {
       log.close(onLateEvent);
       thrown = gravest(log.callFailures());
-      transcript =
-          new Transcript(
-              /* isHistory= */ false,
-              "",
-              lossOf(log),
-              /* isEmpty= */ Files.size(file()) == headerBytes,
-              log.unendedCalls(),
-              describe(thrown));
+      transcript = transcriptOf(log, "", /* isEmpty= */ Files.size(file()) == headerBytes);
     } else {
       try (Writer out = Files.newBufferedWriter(file())) {
         history().closeAndWrite(out, onLateEvent);
       }
       thrown = gravest(history().failures());
-      transcript =
-          new Transcript(
-              /* isHistory= */ true,
-              "",
-              history().loss(),
-              /* isEmpty= */ !history().hasResponse(),
-              history().unendedOperations(),
-              describe(thrown));
+      transcript = transcriptOf(history(), "");
     }
     return checkFile(transcript, /* withReport= */ true).withCause(thrown.orElse(null));
   }

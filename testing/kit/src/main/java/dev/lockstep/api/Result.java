@@ -7,6 +7,7 @@ import dev.lockstep.design.internal.BuildWarnings;
 import dev.lockstep.design.internal.ReportFolder;
 import dev.lockstep.race.internal.CallReport;
 import dev.lockstep.report.internal.RunsPage;
+import dev.lockstep.report.internal.ShownRun;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
 import java.io.IOException;
@@ -80,12 +81,15 @@ public final class Result {
 
   /** Returns the result of a race or of a walk on a Java class, with its page unless it holds. */
   static Result of(String title, String verb, CallReport report) {
-    return of(report.assessment(), title + "  " + report.text())
-        .withPage(
-            title,
-            verb,
-            file -> RunsPage.write(file, verb, title, Map.of(), List.of(report.shown(title))))
+    return ofListing(title, verb, report.assessment(), title + "  " + report.text())
         .withCause(report.cause());
+  }
+
+  /** Returns a result whose page, unless it holds, shows its text. */
+  static Result ofListing(String title, String verb, Assessment assessment, String text) {
+    ShownRun shown = new ShownRun(title, assessment.verdict()).listing(text);
+    return of(assessment, text)
+        .withPage(title, verb, file -> RunsPage.write(file, verb, title, Map.of(), List.of(shown)));
   }
 
   private Result withPage(String title, String verb, Page page) {

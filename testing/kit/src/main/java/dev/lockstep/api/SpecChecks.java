@@ -10,7 +10,6 @@ import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.design.internal.Definition;
 import dev.lockstep.design.internal.Failures;
 import dev.lockstep.report.internal.RunsPage;
-import dev.lockstep.report.internal.ShownRun;
 import dev.lockstep.report.internal.check.CheckReport;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.settings.CheckOptions;
@@ -88,14 +87,7 @@ final class SpecChecks {
         design.files().isPresent()
             ? prover.prove(design.files().get(), settings)
             : prover.prove(design.sourceWithOptionalConfig(), invariants, settings);
-    ShownRun shown =
-        new ShownRun(design.title(), found.assessment().verdict()).listing(found.text());
-    Result result =
-        Result.of(
-            design.title(),
-            "prove",
-            found,
-            file -> RunsPage.write(file, "prove", design.title(), Map.of(), List.of(shown)));
+    Result result = Result.ofListing(design.title(), "prove", found.assessment(), found.text());
     String method = inferenceFolder.isPresent() ? "Design.inferProof" : "Design.prove";
     return found.namesInvariantOption() ? result.suggesting(method + " for --invariant") : result;
   }

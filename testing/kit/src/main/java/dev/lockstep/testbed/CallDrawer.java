@@ -2,13 +2,16 @@ package dev.lockstep.testbed;
 
 import dev.lockstep.calls.internal.CallHistory;
 import dev.lockstep.calls.internal.CallHistory.Entry;
+import dev.lockstep.calls.internal.CallJudge;
 import dev.lockstep.calls.internal.CallSpec;
 import dev.lockstep.calls.internal.Caller;
 import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.history.linearizability.internal.Budget;
 import dev.lockstep.testbed.CallQuestion.Drawn;
 import dev.lockstep.tlc.internal.spec.ActionCall;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * outcome after the other while a node is down.
  */
 final class CallDrawer<S> {
+
+  /** A run must be repeatable, so the time must not decide whether a search during it succeeds. */
+  private static final Budget DURING_RUN = new Budget(100_000, Duration.ofDays(1));
 
   private static final int MAX_OPENING_READS = 8;
 
@@ -210,7 +216,7 @@ final class CallDrawer<S> {
             .flatMap(from -> spec.after(from, call, outcome).stream())
             .findFirst();
     if (next.isEmpty() && !isUnexplained) {
-      next = new SpecHistory<>(spec, history()).lastState();
+      next = new CallJudge<>(spec, spec.initialStates()).lastState(history(), DURING_RUN);
       isUnexplained = next.isEmpty();
     }
     state = next.orElse(state);

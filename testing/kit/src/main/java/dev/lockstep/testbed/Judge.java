@@ -338,7 +338,7 @@ final class Judge implements AutoCloseable {
    */
   Optional<Finding> history(Path folder, @Nullable CallHistory calls)
       throws IOException, InterruptedException {
-    SpecHistory<?> drawn = clients == null || calls == null ? null : clients.historyOf(calls);
+    SpecHistory drawn = clients == null || calls == null ? null : clients.historyOf(calls);
     if (drawn == null && settings.history.isEmpty()) {
       return Optional.empty();
     }

@@ -119,8 +119,8 @@ final class SpecClients implements AutoCloseable {
   }
 
   /** Returns the history of a run that has had a driver. */
-  SpecHistory<?> historyOf(CallHistory calls) {
-    return new SpecHistory<>(Objects.requireNonNull(spec), calls);
+  SpecHistory historyOf(CallHistory calls) {
+    return SpecHistory.of(Objects.requireNonNull(spec), calls);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.lockstep.calls.internal;
 
+import static dev.lockstep.history.Outcome.OK;
+import static dev.lockstep.history.Outcome.PENDING;
+
 import dev.lockstep.calls.internal.CallHistory.Entry;
 import dev.lockstep.history.Operation;
 import dev.lockstep.history.Value;
@@ -19,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -33,6 +37,8 @@ import java.util.stream.LongStream;
 public final class CallJudge<S> {
   /** The name of the last operation, which no action can have. */
   public static final String END = "(end)";
+
+  private static final String NAME = "the calls";
 
   private final CallSpec<S> spec;
   private final List<S> starts;
@@ -53,7 +59,7 @@ public final class CallJudge<S> {
 
   /** Checks a history within the default budget. */
   public Linearizability check(CallHistory calls) throws HistoryException, InterruptedException {
-    return new LinearizabilityEngine(model(), Budget.DEFAULT, 1).check(history(calls));
+    return new LinearizabilityEngine(model(), Budget.DEFAULT, 1).check(history(NAME, calls));
   }
 
   /**
@@ -114,8 +120,8 @@ public final class CallJudge<S> {
     };
   }
 
-  /** Translates calls into operations. Each event has the line of its rank in time, from 1. */
-  public History history(CallHistory calls) {
+  /** Translates calls into operations. Each event has its time as its line. */
+  public History history(String name, CallHistory calls) {
     List<Entry> entries = new ArrayList<>();
     List<ActionCall> blocked = new ArrayList<>();
     LongStream.Builder events = LongStream.builder();
@@ -134,34 +140,68 @@ public final class CallJudge<S> {
     Arrays.sort(times);
     List<Operation> operations = new ArrayList<>();
     for (Entry entry : entries) {
-      add(
-          operations,
-          new Value.Int(entry.thread()),
-          key(entry.call(), entry.outcome()),
-          Arrays.binarySearch(times, entry.invoked()),
-          entry.hasEnded() ? Arrays.binarySearch(times, entry.returned()) : Operation.NEVER);
+      Key key = key(entry.call(), entry.outcome());
+      int invoked = Arrays.binarySearch(times, entry.invoked());
+      int returned =
+          entry.hasEnded() ? Arrays.binarySearch(times, entry.returned()) : Operation.NEVER;
+      operations.add(
+          new Operation(
+              operations.size(),
+              new Value.Int(entry.thread()),
+              key.function(),
+              Value.Nil.NIL,
+              key.argument(),
+              key.result(),
+              entry.hasEnded() ? OK : PENDING,
+              invoked,
+              returned,
+              (int) entry.invoked(),
+              (int) entry.returned()));
     }
     if (!blocked.isEmpty() || !calls.variables().isEmpty()) {
-      add(operations, word(END), end(blocked, calls.variables()), times.length, times.length + 1);
+      addLast(operations, end(blocked, calls.variables()));
     }
-    return History.of("the calls", operations);
+    return History.of(name, operations);
   }
 
-  private static void add(List<Operation> to, Value process, Key key, int invoked, int returned) {
-    boolean isPending = returned == Operation.NEVER;
+  /** Adds an operation after all responses, which a search can reach only through them. */
+  private static void addLast(List<Operation> to, Key key) {
+    int end = 2 * to.size();
     to.add(
         new Operation(
             to.size(),
-            process,
+            word(END),
             key.function(),
             Value.Nil.NIL,
             key.argument(),
             key.result(),
-            isPending ? dev.lockstep.history.Outcome.PENDING : dev.lockstep.history.Outcome.OK,
-            invoked,
-            returned,
-            invoked + 1,
-            isPending ? 0 : returned + 1));
+            OK,
+            end,
+            end + 1,
+            0,
+            0));
+  }
+
+  /** Returns the state at the end of some linearization, unless the search finds none. */
+  public Optional<S> lastState(CallHistory calls, Budget budget) throws InterruptedException {
+    List<S> reached = new ArrayList<>();
+    List<Operation> all = new ArrayList<>(history(NAME, calls).operations());
+    addLast(
+        all,
+        define(
+            END,
+            "",
+            "",
+            state -> {
+              reached.add(state);
+              return List.of(state);
+            }));
+    try {
+      new LinearizabilityEngine(model(), budget, 1).decide(History.of(NAME, all));
+    } catch (HistoryException e) {
+      throw new IllegalStateException("the calls are malformed", e);
+    }
+    return reached.stream().findFirst();
   }
 
   private Key key(ActionCall call, Outcome outcome) {

@@ -1,6 +1,8 @@
 package dev.lockstep.driver.internal;
 
 import dev.lockstep.tlc.internal.spec.ActionCall;
+import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,6 +18,20 @@ public record ActionRules(
 
   /** The rules for an adapter that declares none. */
   public static final ActionRules DEFAULT = new ActionRules(List.of(), false, false, false);
+
+  /** Returns a step without the arguments that the code returns. */
+  public ActionCall inputs(ActionCall step) {
+    if (outputs.isEmpty()) {
+      return step;
+    }
+    List<TlaValue> inputs = new ArrayList<>();
+    for (int i = 0; i < step.arguments().size(); i++) {
+      if (!outputs.contains(i)) {
+        inputs.add(step.arguments().get(i));
+      }
+    }
+    return new ActionCall(step.name(), inputs);
+  }
 
   /** Returns whether two steps ask the same of the code, and differ at most in its results. */
   public boolean haveSameInputs(ActionCall one, ActionCall other) {

@@ -2,7 +2,6 @@ package dev.lockstep.driver.internal;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -42,11 +41,16 @@ public final class FutureResults {
         case null, default -> result;
       };
     } catch (ExecutionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      if (cause instanceof Error error) {
-        throw error;
-      }
-      throw cause instanceof Exception thrown ? thrown : e;
+      throw causeOf(e);
     }
+  }
+
+  /** Returns the cause of a wrapping exception for the caller to throw. An error is thrown here. */
+  public static Exception causeOf(Exception wrapper) {
+    return switch (wrapper.getCause()) {
+      case Error error -> throw error;
+      case Exception thrown -> thrown;
+      case null, default -> wrapper;
+    };
   }
 }

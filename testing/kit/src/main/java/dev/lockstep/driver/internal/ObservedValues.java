@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -325,16 +326,17 @@ public final class ObservedValues {
   }
 
   /** Returns the accessors of a record's components. */
-  public static List<Method> accessors(Record record) {
+  static List<Method> accessors(Record record) {
     return RECORDS.get(record.getClass()).accessors();
   }
 
-  private TlaValue record(Record record, int depth, Pass pass) {
-    RecordShape shape = RECORDS.get(record.getClass());
+  /** Returns the components of a record by their names, each after a conversion. */
+  public static Map<String, TlaValue> fields(
+      Record record, Function<@Nullable Object, TlaValue> conversion) {
     Map<String, TlaValue> fields = new TreeMap<>();
-    for (Method accessor : shape.accessors()) {
+    for (Method accessor : accessors(record)) {
       try {
-        fields.put(accessor.getName(), encode(accessor.invoke(record), depth + 1, pass));
+        fields.put(accessor.getName(), conversion.apply(accessor.invoke(record)));
       } catch (IllegalAccessException e) {
         throw new IllegalArgumentException(
             "cannot read " + accessor + ": " + ClosedPackages.advice(accessor), e);
@@ -342,7 +344,12 @@ public final class ObservedValues {
         throw new IllegalArgumentException("cannot read " + accessor, e);
       }
     }
-    if (shape.isTagged()) {
+    return fields;
+  }
+
+  private TlaValue record(Record record, int depth, Pass pass) {
+    Map<String, TlaValue> fields = fields(record, part -> encode(part, depth + 1, pass));
+    if (RECORDS.get(record.getClass()).isTagged()) {
       String name = record.getClass().getSimpleName();
       fields.putIfAbsent(TYPE, TlaValue.of(named(name, texts).orElse(name)));
     }

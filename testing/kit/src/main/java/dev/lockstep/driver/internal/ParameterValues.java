@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -88,6 +89,18 @@ public final class ParameterValues {
 
   private void add(Function<TlaValue, ?> converter, Class<?>... types) {
     Stream.of(types).forEach(type -> converters.put(type, converter));
+  }
+
+  /** Returns a class, its superclasses, and then their interfaces. */
+  public static Set<Class<?>> hierarchy(Class<?> type) {
+    List<Class<?>> types = new ArrayList<>();
+    for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+      types.add(each);
+    }
+    for (int i = 0; i < types.size(); i++) {
+      types.addAll(List.of(types.get(i).getInterfaces()));
+    }
+    return new LinkedHashSet<>(types);
   }
 
   /** Records the type arguments of a type and of its supertypes. */

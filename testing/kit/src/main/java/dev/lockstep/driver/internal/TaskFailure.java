@@ -1,9 +1,6 @@
 package dev.lockstep.driver.internal;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -75,15 +72,13 @@ public final class TaskFailure {
    * others, as at a barrier.
    */
   public boolean isResponseToInterruption() {
-    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Throwable cause = exception; cause != null && seen.add(cause); cause = cause.getCause()) {
-      if (isChecked(cause)
-          || cause instanceof CancellationException
-          || cause instanceof RejectedExecutionException) {
-        return true;
-      }
-    }
-    return wasInterrupted && !(exception instanceof Error);
+    return (wasInterrupted && !(exception instanceof Error))
+        || DeclaredExceptions.causes(exception)
+            .anyMatch(
+                cause ->
+                    isChecked(cause)
+                        || cause instanceof CancellationException
+                        || cause instanceof RejectedExecutionException);
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.lockstep.common.internal.OutputKind;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.ActionCall;
+import dev.lockstep.tlc.internal.spec.ActionFilter;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.tlc.internal.spec.SpecStep;
 import dev.lockstep.trace.internal.LoggedValue;
@@ -81,7 +82,7 @@ public final class PathFile {
         SortedMap<Place, LoggedValue> values = changed(model.spec(), before, after);
         listed.addAll(values.keySet());
         if (replay.mergesStates() || hasAlternative(covering.graph(), edge)) {
-          for (SpecStep step : model.spec().successors(before, Replay.only(call))) {
+          for (SpecStep step : model.spec().successors(before, ActionFilter.only(call))) {
             listed.addAll(changed(model.spec(), before, step.target()).keySet());
           }
         }

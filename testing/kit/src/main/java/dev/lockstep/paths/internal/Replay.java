@@ -99,7 +99,7 @@ public final class Replay {
    */
   public List<SpecStep> steps(SpecState from, int edge) throws SpecException {
     ActionCall call = graph.call(edge);
-    List<SpecStep> same = stepsMatching(edge, spec.successors(from, only(call)));
+    List<SpecStep> same = stepsMatching(edge, spec.successors(from, ActionFilter.only(call)));
     return same.isEmpty() ? stepsMatching(edge, spec.successors(from)) : same;
   }
 
@@ -116,7 +116,7 @@ public final class Replay {
     if (state != null) {
       return state;
     }
-    for (SpecStep step : spec.successors(from, only(graph.call(edge)))) {
+    for (SpecStep step : spec.successors(from, ActionFilter.only(graph.call(edge)))) {
       if (step.target().fingerprint() == graph.fingerprint(number)
           && (!mergesStates || spec.withinConstraints(from, step.target()))) {
         known.put(number, step.target());
@@ -125,10 +125,5 @@ public final class Replay {
     }
     throw new IllegalStateException(
         "the spec has no step " + graph.call(edge) + " any more in " + from.values());
-  }
-
-  /** Returns a filter that accepts only the given action with the given arguments. */
-  public static ActionFilter only(ActionCall call) {
-    return ActionFilter.only(call);
   }
 }

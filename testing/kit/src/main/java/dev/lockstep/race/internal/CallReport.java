@@ -4,7 +4,6 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.Strictness;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.report.internal.ShownRun;
 import dev.lockstep.tlc.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +46,5 @@ public record CallReport(Assessment assessment, String text, @Nullable Throwable
             scope,
             assessment.reason().map(reason -> ": " + reason.text()).orElse(""),
             assessment.reasonTag());
-  }
-
-  /** Returns the content of the HTML report. */
-  public ShownRun shown(String title) {
-    return new ShownRun(title, assessment.verdict()).listing(text);
   }
 }

@@ -48,11 +48,9 @@ final class ScenarioGenerator<S> {
   private final Map<List<?>, Integer> kinds = new HashMap<>();
   private int drawn;
 
-  /** A state, and the calls that lead to it. */
-  private record Prefix<S>(int start, List<ActionCall> calls, S state, Offer offer) {}
-
-  /** The calls of a state, grouped by their actions. */
-  private record Offer(List<List<ActionCall>> groups) {}
+  /** A state, the calls that lead to it, and its own calls, grouped by their actions. */
+  private record Prefix<S>(
+      int start, List<ActionCall> calls, S state, List<List<ActionCall>> offer) {}
 
   /** The outcome of a call and the state after it. */
   private record Effect<S>(Outcome outcome, S target, boolean changes) {
@@ -82,7 +80,7 @@ final class ScenarioGenerator<S> {
     long best = Long.MAX_VALUE;
     for (int i = 0; i < STATES_PER_CORE; i++) {
       Prefix<S> candidate = prefix(level);
-      for (int j = 0; j < PAIRS_PER_STATE && !candidate.offer().groups().isEmpty(); j++) {
+      for (int j = 0; j < PAIRS_PER_STATE && !candidate.offer().isEmpty(); j++) {
         Pair pair = pair(candidate.state(), draw(candidate.offer()), draw(candidate.offer()));
         long cost = (1L + kinds.getOrDefault(pair.kind(), 0)) << pair.rank();
         if (cost < best && request.allows(List.of(List.of(pair.first()), List.of(pair.second())))) {
@@ -113,15 +111,15 @@ final class ScenarioGenerator<S> {
     S state = starts.get(random.nextInt(starts.size()));
     int longest = Math.min(MAX_CALLS_BEFORE, 3 << random.nextInt(1 + random.nextInt(level + 1)));
     List<ActionCall> calls = new ArrayList<>();
-    Offer offer = offer(state);
+    List<List<ActionCall>> offer = offer(state);
     // A walk that keeps to few actions gets far, for example to a full queue.
     int repeats = random.nextInt(4);
     List<ActionCall> group = null;
     for (int tries = 0, length = random.nextInt(longest);
-        calls.size() < length && tries < 4 * length && !offer.groups().isEmpty();
+        calls.size() < length && tries < 4 * length && !offer.isEmpty();
         tries++) {
       if (group == null || random.nextInt(1 << repeats) == 0) {
-        group = any(offer.groups());
+        group = any(offer);
       }
       ActionCall call = any(group);
       Effect<S> effect = effect(state, call);
@@ -134,7 +132,7 @@ final class ScenarioGenerator<S> {
         offer = offer(state);
         String action = call.name();
         group =
-            offer.groups().stream()
+            offer.stream()
                 .filter(same -> same.getFirst().name().equals(action))
                 .findFirst()
                 .orElse(null);
@@ -266,10 +264,11 @@ final class ScenarioGenerator<S> {
         + (first.changes() ? 1 : 0);
   }
 
-  private @Nullable ActionCall cheapest(Offer offer, ToIntFunction<ActionCall> cost) {
+  private @Nullable ActionCall cheapest(
+      List<List<ActionCall>> offer, ToIntFunction<ActionCall> cost) {
     ActionCall best = null;
     long lowest = Long.MAX_VALUE;
-    for (int i = 0; i < DRAWS_PER_CALL && !offer.groups().isEmpty(); i++) {
+    for (int i = 0; i < DRAWS_PER_CALL && !offer.isEmpty(); i++) {
       ActionCall call = draw(offer);
       int own = cost.applyAsInt(call);
       if (own < lowest) {
@@ -280,13 +279,13 @@ final class ScenarioGenerator<S> {
     return best;
   }
 
-  private Offer offer(S state) {
-    return new Offer(CallSpec.byAction(spec.calls(state)));
+  private List<List<ActionCall>> offer(S state) {
+    return CallSpec.byAction(spec.calls(state));
   }
 
   /** Draws the action first, so that one with many arguments does not crowd out the others. */
-  private ActionCall draw(Offer offer) {
-    return any(any(offer.groups()));
+  private ActionCall draw(List<List<ActionCall>> offer) {
+    return any(any(offer));
   }
 
   private <T> T any(List<T> choices) {

@@ -14,7 +14,6 @@ import dev.lockstep.trace.internal.LoggedCall;
 import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.Steps;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -83,17 +82,12 @@ final class ActionModel implements ObjectModel<State> {
   }
 
   private List<State> withHiddenSteps(State state, Operation next) {
-    List<State> reached = new ArrayList<>(List.of(state));
-    Set<State> known = new HashSet<>(reached);
-    for (int i = 0; i < reached.size(); i++) {
-      for (String action : hidden) {
-        targets(reached.get(i), LoggedCall.of(action), next).stream()
-            .filter(known::add)
-            .forEach(reached::add);
-      }
-      SpecModel.requireFewInternalStates(reached, "hidden steps", next);
-    }
-    return reached;
+    return SpecModel.reachable(
+        state,
+        from ->
+            hidden.stream().flatMap(action -> targets(from, LoggedCall.of(action), next).stream()),
+        "hidden steps",
+        next);
   }
 
   private List<State> targets(State from, LoggedCall call, Operation operation) {

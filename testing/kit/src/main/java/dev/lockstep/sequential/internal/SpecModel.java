@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -139,17 +140,17 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
    */
   static Linearizability check(SpecModels models, History log, Budget budget, int threads)
       throws HistoryException, InterruptedException {
-    History history = log;
+
     try {
-      return new LinearizabilityEngine(models.modelFor(history), budget, threads).check(log);
+      return new LinearizabilityEngine(models.modelFor(log), budget, threads).check(log);
     } catch (SpecException e) {
       throw causedBy(e, e.file(), e.line());
     } catch (IOException e) {
-      throw causedBy(e, history.name(), 0);
+      throw causedBy(e, log.name(), 0);
     } catch (EvaluationException e) {
       throw Place.ofInvocation(e.operation)
           .problem(
-              history.name(),
+              log.name(),
               "the spec cannot evaluate " + Words.call(e.operation) + ": " + e.getMessage(),
               "Correct the operation or the spec; docs/reference/history-models.md shows what an"
                   + " action gets.");
@@ -183,24 +184,26 @@ public final class SpecModel implements ObjectModel<SpecModel.State> {
   }
 
   private List<State> reachedInternally(State state, Operation next) {
+    return reachable(
+        state,
+        from -> effects(new StateAndCall(from, INTERNAL_CALL), next).stream().map(Effect::state),
+        "steps of Internal",
+        next);
+  }
+
+  /** Returns a state, and those that some steps lead to before the next operation. */
+  static List<State> reachable(
+      State state, Function<State, Stream<State>> targets, String steps, Operation next) {
     List<State> reached = new ArrayList<>(List.of(state));
     Set<State> known = new HashSet<>(reached);
     for (int i = 0; i < reached.size(); i++) {
-      for (Effect effect : effects(new StateAndCall(reached.get(i), INTERNAL_CALL), next)) {
-        if (known.add(effect.state())) {
-          reached.add(effect.state());
-        }
+      targets.apply(reached.get(i)).filter(known::add).forEach(reached::add);
+      if (reached.size() > MAX_INTERNAL_STATES) {
+        throw new EvaluationException(
+            next, "%s alone reach more than %,d states".formatted(steps, MAX_INTERNAL_STATES));
       }
-      requireFewInternalStates(reached, "steps of Internal", next);
     }
     return reached;
-  }
-
-  static void requireFewInternalStates(List<State> reached, String steps, Operation next) {
-    if (reached.size() > MAX_INTERNAL_STATES) {
-      throw new EvaluationException(
-          next, "%s alone reach more than %,d states".formatted(steps, MAX_INTERNAL_STATES));
-    }
   }
 
   private List<Effect> effects(StateAndCall key, Operation operation) {

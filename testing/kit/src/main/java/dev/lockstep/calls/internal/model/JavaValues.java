@@ -5,7 +5,6 @@ import dev.lockstep.recorder.internal.BadValueException;
 import dev.lockstep.recorder.internal.LogValues;
 import dev.lockstep.value.TlaValue;
 import java.io.Serializable;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,14 +107,7 @@ public record JavaValues(List<Object> opaque) implements Serializable {
   }
 
   private TlaValue record(Record record, int depth) {
-    Map<String, TlaValue> fields = new HashMap<>();
-    for (Method accessor : ObservedValues.accessors(record)) {
-      try {
-        fields.put(accessor.getName(), copy(accessor.invoke(record), depth + 1));
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalArgumentException("cannot read " + accessor, e);
-      }
-    }
+    Map<String, TlaValue> fields = ObservedValues.fields(record, part -> copy(part, depth + 1));
     if (LogValues.isTagged(record.getClass())) {
       fields.putIfAbsent(ObservedValues.TYPE, TlaValue.of(record.getClass().getSimpleName()));
     }

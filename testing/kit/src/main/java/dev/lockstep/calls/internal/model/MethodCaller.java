@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,12 +69,10 @@ final class MethodCaller implements Caller {
     try {
       result = FutureResults.await(method.method.invoke(driver, arguments(method, call)));
     } catch (InvocationTargetException e) {
-      return switch (Objects.requireNonNull(e.getCause())) {
-        case NotApplicableException _ -> Outcome.REFUSED;
-        case Error error -> throw error;
-        case Exception thrown -> throw thrown;
-        default -> throw e;
-      };
+      if (e.getCause() instanceof NotApplicableException) {
+        return Outcome.REFUSED;
+      }
+      throw FutureResults.causeOf(e);
     }
     try {
       if (!method.target.comparesResult) {

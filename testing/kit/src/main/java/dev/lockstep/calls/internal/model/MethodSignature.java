@@ -25,15 +25,10 @@ record MethodSignature(List<Method> declarations, ParameterValues types) {
   /** Returns the methods of a class and of its supertypes but {@code Object}, in a fixed order. */
   static List<MethodSignature> allOf(Class<?> type) {
     ParameterValues types = new ParameterValues(new ObservedValues(Set.of()), type);
-    List<Class<?>> owners = new ArrayList<>();
-    for (Class<?> each = type; each != Object.class && each != null; each = each.getSuperclass()) {
-      owners.add(each);
-    }
-    for (int i = 0; i < owners.size(); i++) {
-      owners.addAll(List.of(owners.get(i).getInterfaces()));
-    }
+    Set<Class<?>> owners = ParameterValues.hierarchy(type);
+    owners.remove(Object.class);
     Map<String, MethodSignature> all = new TreeMap<>();
-    for (Class<?> owner : owners.stream().distinct().toList()) {
+    for (Class<?> owner : owners) {
       for (Method method : owner.getDeclaredMethods()) {
         if ((method.getModifiers() & (Modifier.STATIC | Modifier.PRIVATE)) == 0
             && !method.isSynthetic()

@@ -1,7 +1,7 @@
 package dev.lockstep.driver.internal.binding;
 
-import dev.lockstep.catalog.internal.Nearest;
 import dev.lockstep.driver.internal.contract.DriverException;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.names.ActionNames.Operator;
@@ -98,12 +98,7 @@ public final class ActionTree {
       if (!has(action)) {
         throw new DriverException(
             "%s: the spec has no action %s%s"
-                .formatted(
-                    where,
-                    action,
-                    Nearest.to(action, operators.keySet())
-                        .map(near -> " (did you mean " + near + "?)")
-                        .orElse("")),
+                .formatted(where, action, Texts.didYouMean(action, operators.keySet())),
             "Its actions are: " + String.join(", ", names(Operator::isLabel)) + ".");
       }
       List<String> choices = get(action).choices();

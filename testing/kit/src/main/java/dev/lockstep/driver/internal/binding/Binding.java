@@ -23,18 +23,25 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Labels the steps of a model with the actions that the code takes, and runs a trial on the result.
+ * Labels the steps of a model with the actions that the code takes.
  *
  * <p>A typed driver's class shows its actions, and an adapter can list them. An adapter that does
  * not is asked for the labels of the spec. This class is not thread-safe.
  */
 public final class Binding {
 
-  /** A trial on a labelled model. */
-  public interface Attempt<T> {
-    /** Runs the trial, and returns its result. */
-    T run(BoundedModel model, CodeUnderTest code) throws DriverException, SpecException;
-  }
+  /**
+   * A model whose steps are labelled with the actions of the code.
+   *
+   * @param actions the actions, each with the choices that the code receives
+   * @param leftOut the labels whose steps the model omits. What the code says about them is ignored
+   * @param earlyFailure a failure of the code during the binding, which the first path reports
+   */
+  public record Bound(
+      BoundedModel model,
+      Map<String, List<String>> actions,
+      Set<String> leftOut,
+      Optional<CodeFailure> earlyFailure) {}
 
   private final BoundedModel model;
   private final CodeUnderTest code;
@@ -63,26 +70,25 @@ public final class Binding {
   }
 
   /**
-   * Runs a trial under the names that the code knows.
+   * Returns the model under the names that the code knows.
    *
    * @param replayed the names of the steps that the trial replays
    * @param inOptions the actions for which the options of the trial make exceptions
    */
-  public <T> T run(Set<String> replayed, Set<String> inOptions, Attempt<T> trial)
+  public Bound bind(Set<String> replayed, Set<String> inOptions)
       throws DriverException, SpecException {
     if (code.typed().isPresent()) {
       showClass(code.typed().get());
     }
     Map<String, List<String>> declared = code.actions();
     if (!declared.isEmpty() || (code.typed().isPresent() && earlyFailure.isEmpty())) {
-      return runDeclared(declared, trial);
+      return bindDeclared(declared);
     }
     // A typed driver gets here only if its factory has failed, which the trial reports.
-    return runOnLabels(replayed, inOptions, trial);
+    return bindLabels(replayed, inOptions);
   }
 
-  private <T> T runOnLabels(Set<String> replayed, Set<String> inOptions, Attempt<T> trial)
-      throws DriverException, SpecException {
+  private Bound bindLabels(Set<String> replayed, Set<String> inOptions) throws SpecException {
     Set<String> given = new TreeSet<>(exempt);
     given.addAll(tree.names(each -> replayed.contains(each.name())));
     given.addAll(tree.names(each -> inOptions.contains(each.name()) && each.isLabel()));
@@ -99,8 +105,7 @@ public final class Binding {
         && UsedActions.among(Set.of(root), spec, budget).isEmpty()) {
       leftOut.add(root);
     }
-    return trial.run(
-        labelled(actions, leftOut), new BoundCode(code, actions, leftOut, earlyFailure));
+    return new Bound(labelled(actions, leftOut), actions, leftOut, earlyFailure);
   }
 
   /** Starts a typed driver once, because only an instance shows which class the factory uses. */
@@ -119,7 +124,7 @@ public final class Binding {
     earlyFailure = Optional.of(new CodeFailure(false, "the model has no initial state", List.of()));
   }
 
-  private <T> T runDeclared(Map<String, List<String>> declared, Attempt<T> trial)
+  private Bound bindDeclared(Map<String, List<String>> declared)
       throws DriverException, SpecException {
     tree.check("actions", declared);
     Set<String> bound = new TreeSet<>(declared.keySet());
@@ -148,8 +153,7 @@ public final class Binding {
       throw missingActions(missing);
     }
     leftOut.addAll(unbound);
-    return trial.run(
-        labelled(actions, leftOut), new BoundCode(code, actions, leftOut, earlyFailure));
+    return new Bound(labelled(actions, leftOut), actions, leftOut, earlyFailure);
   }
 
   /** Returns the labels that are disabled or only stutter, and that the code does not take. */

@@ -279,19 +279,8 @@ public final class OfferedSteps {
     return code.typed().map(driver -> driver.rules(call.name())).orElse(ActionRules.DEFAULT);
   }
 
-  /** Returns a call without the arguments that the code returns. */
   private ActionCall inputs(ActionCall call) {
-    List<Integer> outputs = rules(call).outputs();
-    if (outputs.isEmpty()) {
-      return call;
-    }
-    List<TlaValue> inputs = new ArrayList<>();
-    for (int i = 0; i < call.arguments().size(); i++) {
-      if (!outputs.contains(i)) {
-        inputs.add(call.arguments().get(i));
-      }
-    }
-    return new ActionCall(call.name(), inputs);
+    return rules(call).inputs(call);
   }
 
   /** Returns the warnings about calls that were not tried, or whose answer was unclear. */

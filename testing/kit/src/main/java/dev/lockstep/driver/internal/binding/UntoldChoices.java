@@ -3,7 +3,6 @@ package dev.lockstep.driver.internal.binding;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
-import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.names.ActionNames;
@@ -35,6 +34,7 @@ public final class UntoldChoices {
   private record CallInState(SpecState source, ActionCall call) {}
 
   private final Spec spec;
+  private final Map<String, List<String>> bound;
   private final CodeUnderTest code;
   private final Map<String, List<String>> untold = new HashMap<>();
 
@@ -42,19 +42,19 @@ public final class UntoldChoices {
   private final Map<String, Map<CallInState, Set<Long>>> reached = new TreeMap<>();
 
   /** Creates the check for a labelled model. */
-  public UntoldChoices(BoundedModel model, CodeUnderTest code) {
-    this.spec = model.spec();
+  public UntoldChoices(Binding.Bound model, CodeUnderTest code) {
+    this.spec = model.model().spec();
+    this.bound = model.actions();
     this.code = code;
     ActionTree tree = new ActionTree(spec);
-    code.actions()
-        .forEach(
-            (action, told) -> {
-              List<String> others = new ArrayList<>(tree.get(action).choices());
-              others.removeAll(told);
-              if (!others.isEmpty() && !told.contains(ActionTree.OTHER_CHOICES)) {
-                untold.put(action, others);
-              }
-            });
+    bound.forEach(
+        (action, told) -> {
+          List<String> others = new ArrayList<>(tree.get(action).choices());
+          others.removeAll(told);
+          if (!others.isEmpty() && !told.contains(ActionTree.OTHER_CHOICES)) {
+            untold.put(action, others);
+          }
+        });
   }
 
   /** Returns whether the action of a call makes choices that the code is not told. */
@@ -78,7 +78,7 @@ public final class UntoldChoices {
     for (Map.Entry<String, Map<CallInState, Set<Long>>> entry : reached.entrySet()) {
       String action = entry.getKey();
       Map<String, List<String>> actions = new HashMap<>();
-      code.actions().forEach((name, told) -> actions.put(name, ActionTree.appended(told)));
+      bound.forEach((name, told) -> actions.put(name, ActionTree.appended(told)));
       List<String> others = untold.getOrDefault(action, List.of());
       List<String> all =
           Stream.concat(actions.getOrDefault(action, List.of()).stream(), others.stream()).toList();

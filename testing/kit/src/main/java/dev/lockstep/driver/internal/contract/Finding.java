@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A difference between an implementation and its spec, with the run that leads to it.
@@ -102,36 +103,6 @@ public record Finding(
     }
   }
 
-  /** Creates a finding in which the expected state is the only outcome, if there is one. */
-  public Finding(
-      Kind kind,
-      List<TraceStep> run,
-      Optional<ActionCall> action,
-      List<Difference> differences,
-      Optional<Map<String, TlaValue>> expected,
-      SortedMap<Place, LoggedValue> observed,
-      Optional<Conjunct> falseConjunct,
-      List<ActionCall> allowed,
-      String message,
-      List<String> details,
-      boolean shortest) {
-    this(
-        kind,
-        run,
-        action,
-        differences,
-        expected,
-        observed,
-        falseConjunct,
-        allowed,
-        message,
-        details,
-        shortest,
-        expected.stream().toList(),
-        Map.of(),
-        Set.of());
-  }
-
   /** Copies the collections. */
   public Finding {
     run = List.copyOf(run);
@@ -142,6 +113,19 @@ public record Finding(
     outcomes = List.copyOf(outcomes);
     aliases = Map.copyOf(aliases);
     refusals = Set.copyOf(refusals);
+  }
+
+  /** Returns whether the difference is in the list of steps that the code would accept. */
+  public boolean isAboutOffers() {
+    return kind == Kind.OFFERED || kind == Kind.NOT_OFFERED;
+  }
+
+  /** Returns the calls that the code was asked to make, including the one that differs. */
+  public List<ActionCall> calls() {
+    return Stream.concat(
+            run.stream().flatMap(step -> step.action().stream()),
+            action.filter(_ -> !isAboutOffers()).stream())
+        .toList();
   }
 
   /** Returns the number of steps to the difference, the step that differs included. */

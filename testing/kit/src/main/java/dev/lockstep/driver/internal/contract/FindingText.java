@@ -5,7 +5,6 @@ import dev.lockstep.diagram.internal.StepNames;
 import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.observation.internal.Difference;
 import dev.lockstep.observation.internal.Observations;
-import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -32,17 +31,6 @@ public final class FindingText {
     this.finding = finding;
     this.width = width;
     this.names = names.withAliases(finding.aliases());
-  }
-
-  /**
-   * Returns the finding as lines without line terminators.
-   *
-   * @param width the line width in columns
-   * @param model the model that was tested, whose source provides short names for steps that do not
-   *     fit
-   */
-  public static List<String> lines(Finding finding, int width, BoundedModel model) {
-    return lines(finding, width, model.stepNames());
   }
 
   /**

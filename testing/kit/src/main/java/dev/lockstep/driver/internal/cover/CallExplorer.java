@@ -32,18 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallExplorer {
 
-  /** The services of the drive that runs the explorer. */
-  interface Host {
-    /** Starts a new path in the initial state with the given index. */
-    TrialWalk begin(int start) throws FindingException, DriverException, SpecException;
-
-    /** Counts a step, and throws if a budget has run out. */
-    void countStep() throws BudgetExhaustedException;
-
-    /** Returns whether an action has shown a difference already. */
-    boolean hasDifference(ActionCall call);
-  }
-
   /** Code that is not deterministic gets this many chances to return to a situation. */
   private static final int MAX_MISSES = 20;
 
@@ -70,7 +58,7 @@ final class CallExplorer {
   private final GraphIndex index;
   private final GraphCoverage covered;
   private final DriveSummary summary;
-  private final Host host;
+  private final GraphTrial host;
   private final long maxSituations;
   private final Map<List<Long>, Situation> situations = new HashMap<>();
   private final Deque<Situation> open = new ArrayDeque<>();
@@ -88,7 +76,7 @@ final class CallExplorer {
       GraphIndex index,
       GraphCoverage covered,
       DriveSummary summary,
-      Host host) {
+      GraphTrial host) {
     this.context = context;
     this.options = options;
     this.index = index;

@@ -1,6 +1,5 @@
 package dev.lockstep.driver.internal.cover;
 
-import dev.lockstep.common.internal.DeltaDebugging;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.contract.DriverException;
 import dev.lockstep.driver.internal.contract.Finding;
@@ -9,17 +8,16 @@ import dev.lockstep.driver.internal.judge.FindingException;
 import dev.lockstep.driver.internal.judge.Findings;
 import dev.lockstep.driver.internal.judge.TrialContext;
 import dev.lockstep.driver.internal.judge.TrialWalk;
+import dev.lockstep.driver.internal.walk.WalkShrinker;
 import dev.lockstep.paths.internal.StateGraph;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Searches for the shortest run that shows a difference between the code and the spec. It starts
@@ -31,8 +29,7 @@ import java.util.function.Function;
  *   <li>The states are visited in order of their distance from the start. The code is driven to
  *       each state by the shortest path, and then takes each step that could show the difference.
  *   <li>The second phase may find no shorter run, for example because the difference depends on the
- *       path. In that case, steps are removed from the original run as long as it still shows a
- *       difference.
+ *       path. In that case, a {@link WalkShrinker} removes steps from the original run.
  * </ol>
  *
  * <p>The second and the third phase each have a time limit, in case the code is slow.
@@ -59,7 +56,7 @@ final class FindingShrinker {
   /** Whether the code has failed while it was closed, so that each attempt must close it. */
   private boolean endsWalks;
 
-  private long start = System.nanoTime();
+  private final long start = System.nanoTime();
 
   /**
    * Prepares the search.
@@ -87,15 +84,9 @@ final class FindingShrinker {
 
   /** Returns the finding with the shortest run that can be found. */
   Finding shortest(TrialWalk walk, Finding found) throws DriverException, SpecException {
-    List<ActionCall> calls = new ArrayList<>(walk.calls());
-    boolean asksEnabled = found.kind() == Kind.OFFERED || found.kind() == Kind.NOT_OFFERED;
-    if (!asksEnabled) {
-      found.action().ifPresent(calls::add);
-    }
+    boolean asksEnabled = found.isAboutOffers();
     endsWalks = walk.hasEnded();
-    int first = walk.firstState();
-    Run same = new Run(first, calls, asksEnabled);
-    Optional<Finding> again = attempt(same);
+    Optional<Finding> again = attempt(new Run(walk.firstState(), found.calls(), asksEnabled));
     if (again.isEmpty()) {
       return Findings.notRepeated(found);
     }
@@ -109,15 +100,15 @@ final class FindingShrinker {
     }
     if (!context.followsPaths() || endsWalks) {
       // The search of the graph needs paths that are sequences of calls, and a step that differs.
-      return removeSteps(best, same);
+      return new WalkShrinker(context, code, walk, best).shrink();
     }
     Optional<Finding> nearest = searchShortestPaths(best, asksEnabled);
     if (nearest.isPresent()) {
       return nearest.get();
     }
-    start = System.nanoTime();
-    Finding shrunk = removeSteps(best, same);
-    return dependsOnHiddenState(shrunk, asksEnabled)
+    Finding shrunk = new WalkShrinker(context, code, walk, best).shrink();
+    return attempt(new Run(walk.firstState(), shrunk.calls(), asksEnabled)).isPresent()
+            && dependsOnHiddenState(shrunk, asksEnabled)
         ? Findings.withDetails(shrunk, HIDDEN_STATE_NOTE)
         : shrunk;
   }
@@ -269,53 +260,5 @@ final class FindingShrinker {
     List<ActionCall> longer = new ArrayList<>(path);
     longer.add(call);
     return longer;
-  }
-
-  /** Removes steps from a run: first all refused steps, then ever smaller blocks of steps. */
-  private Finding removeSteps(Finding found, Run candidate) throws DriverException, SpecException {
-    boolean asksEnabled = candidate.asksEnabled();
-    List<Finding> shrinking = new ArrayList<>();
-    shrinking.add(attempt(withCalls(candidate, acceptedCalls(found, asksEnabled))).orElse(found));
-    boolean keepsLast = !asksEnabled && !endsWalks;
-    Function<Finding, List<ActionCall>> removable =
-        finding -> {
-          List<ActionCall> calls = callsOf(finding, asksEnabled);
-          return calls.subList(0, Math.max(0, calls.size() - (keepsLast ? 1 : 0)));
-        };
-    new DeltaDebugging(2, this::isOutOfTime)
-        .<ActionCall, DriverException, SpecException>minimal(
-            removable.apply(shrinking.getLast()),
-            (fewer, _) -> {
-              List<ActionCall> calls =
-                  keepsLast
-                      ? plus(fewer, callsOf(shrinking.getLast(), asksEnabled).getLast())
-                      : fewer;
-              Optional<Finding> still = attempt(withCalls(candidate, calls));
-              still.ifPresent(shrinking::add);
-              return still.map(removable);
-            });
-    return shrinking.getLast();
-  }
-
-  private static Run withCalls(Run candidate, List<ActionCall> calls) {
-    return new Run(candidate.start(), calls, candidate.asksEnabled());
-  }
-
-  /** Returns the steps of a run up to the difference, which may come before the candidate's end. */
-  private static List<ActionCall> callsOf(Finding finding, boolean asksEnabled) {
-    List<ActionCall> calls = new ArrayList<>();
-    finding.run().forEach(step -> step.action().ifPresent(calls::add));
-    if (!asksEnabled) {
-      finding.action().ifPresent(calls::add);
-    }
-    return calls;
-  }
-
-  private static List<ActionCall> acceptedCalls(Finding finding, boolean asksEnabled) {
-    List<ActionCall> calls = callsOf(finding, asksEnabled);
-    finding.refusals().stream()
-        .sorted(Comparator.reverseOrder())
-        .forEach(number -> calls.remove(number - 1));
-    return calls;
   }
 }

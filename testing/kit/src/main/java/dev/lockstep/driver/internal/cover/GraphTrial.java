@@ -84,10 +84,9 @@ public final class GraphTrial {
   private @Nullable TrialWalk current;
 
   /** Explores the model. */
-  public GraphTrial(
-      BoundedModel model, CodeUnderTest code, TrialRules rules, Consumer<DriveProgress> listener)
+  public GraphTrial(CodeUnderTest code, TrialRules rules, Consumer<DriveProgress> listener)
       throws SpecException {
-    this.model = model;
+    this.model = rules.bound().model();
     this.code = code;
 
     this.listener = listener;
@@ -113,7 +112,7 @@ public final class GraphTrial {
             : asked;
     Set<ActionCall> universe = new LinkedHashSet<>(fullGraph.calls());
     universe.addAll(graph.calls());
-    this.context = TrialContext.ofGraph(model, code, rules, graph, universe);
+    this.context = TrialContext.ofGraph(code, rules, graph, universe);
     code.typed().ifPresent(driver -> driver.expect(context.universe()));
     this.index = new GraphIndex(context, graph);
     this.covered = new GraphCoverage(graph, index);
@@ -196,8 +195,7 @@ public final class GraphTrial {
     if (graph.initialStates() == 0) {
       return;
     }
-    CallExplorer explorer =
-        new CallExplorer(context, options, index, covered, summary, new ExplorerHost());
+    CallExplorer explorer = new CallExplorer(context, options, index, covered, summary, this);
     try {
       while (explorer.hasNext()) {
         runPart(explorer::walkNext);
@@ -272,24 +270,13 @@ public final class GraphTrial {
     }
   }
 
-  private final class ExplorerHost implements CallExplorer.Host {
-    @Override
-    public TrialWalk begin(int first) throws FindingException, DriverException, SpecException {
-      return GraphTrial.this.begin(first);
-    }
-
-    @Override
-    public void countStep() throws BudgetExhaustedException {
-      GraphTrial.this.countStep();
-    }
-
-    @Override
-    public boolean hasDifference(ActionCall call) {
-      return differences.containsKey(call.name());
-    }
+  /** Returns whether the action of a call has shown a difference already. */
+  boolean hasDifference(ActionCall call) {
+    return differences.containsKey(call.name());
   }
 
-  private TrialWalk begin(int first) throws FindingException, DriverException, SpecException {
+  /** Starts a new path in the initial state with the given index. */
+  TrialWalk begin(int first) throws FindingException, DriverException, SpecException {
     endWalk();
     TrialWalk started = new TrialWalk(context, code, first);
     current = started;
@@ -431,7 +418,7 @@ public final class GraphTrial {
         state >= 0;
         state = covered.atBounds.nextSetBit(state + 1)) {
       for (ActionCall call : index.beyondGraph(index.state(state))) {
-        if (!differences.containsKey(call.name())) {
+        if (!hasDifference(call)) {
           Path path = pathTo(state, ways);
           int from = state;
           runPart(() -> tryBeyondBounds(from, path, call));
@@ -494,7 +481,7 @@ public final class GraphTrial {
     for (int planned : path.edges()) {
       if (!walk().isLeftOpen() && options.probe() && random.nextInt(FORBIDDEN_STEP_RATE) == 0) {
         ActionCall call = universe.get(random.nextInt(universe.size()));
-        if (!differences.containsKey(call.name()) && context.forbids(call, walk().allowed())) {
+        if (!hasDifference(call) && context.forbids(call, walk().allowed())) {
           countStep();
           walk().take(call);
         }
@@ -575,7 +562,8 @@ public final class GraphTrial {
     return options.exploration().stop().getAsBoolean();
   }
 
-  private void countStep() throws BudgetExhaustedException {
+  /** Counts a step, and throws if a budget has run out. */
+  void countStep() throws BudgetExhaustedException {
     summary.steps++;
     if (isInterrupted()) {
       throw new BudgetExhaustedException(INTERRUPTED);
@@ -629,7 +617,7 @@ public final class GraphTrial {
     Set<ActionCall> allowed = walk().allowed();
     covered.atBounds.set(state, !index.beyondGraph(walk().states().getFirst()).isEmpty());
     for (ActionCall call : context.callsToTry(walk().states(), allowed)) {
-      if (!context.forbids(call, allowed) || differences.containsKey(call.name())) {
+      if (!context.forbids(call, allowed) || hasDifference(call)) {
         continue;
       }
       countStep();

@@ -57,7 +57,8 @@ final class ConversionCheck {
     return check;
   }
 
-  private static Optional<TlaValue> at(Place place, Map<String, TlaValue> state) {
+  /** Returns the value at a place, unless the state lacks it or the place has a projection. */
+  static Optional<TlaValue> at(Place place, Map<String, TlaValue> state) {
     Optional<TlaValue> part = Optional.ofNullable(state.get(place.variable()));
     for (Place.Segment segment : place.path()) {
       // A projection is a number or a set, so it has no order that could be invented.

@@ -5,11 +5,11 @@ import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.contract.Finding;
 import dev.lockstep.driver.internal.contract.Finding.Kind;
 import dev.lockstep.observation.internal.Difference;
-import dev.lockstep.paths.internal.Replay;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.tlc.internal.sessions.CrossCheckedSpec;
 import dev.lockstep.tlc.internal.spec.ActionCall;
+import dev.lockstep.tlc.internal.spec.ActionFilter;
 import dev.lockstep.tlc.internal.spec.Conjunct;
 import dev.lockstep.tlc.internal.spec.TraceStep;
 import dev.lockstep.trace.internal.LoggedValue;
@@ -180,7 +180,10 @@ final class FindingWriter {
         List.of(),
         message,
         List.of(),
-        true);
+        true,
+        List.of(space.values(current().state)),
+        Map.of(),
+        Set.of());
   }
 
   /**
@@ -309,6 +312,6 @@ final class FindingWriter {
 
   private Optional<Conjunct> falseConjunct(ActionCall call) throws SpecException {
     return FalseConjuncts.nearest(
-        context.model().unbounded().explain(current().state.unbounded, Replay.only(call)));
+        context.model().unbounded().explain(current().state.unbounded, ActionFilter.only(call)));
   }
 }

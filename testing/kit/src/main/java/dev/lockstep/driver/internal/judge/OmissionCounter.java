@@ -125,13 +125,7 @@ final class OmissionCounter {
 
   private static boolean hasChanged(
       Place place, Map<Place, LoggedValue> before, Map<String, TlaValue> state) {
-    Optional<TlaValue> value = Optional.ofNullable(state.get(place.variable()));
-    for (Place.Segment segment : place.path()) {
-      value =
-          segment instanceof Place.Key key
-              ? value.flatMap(whole -> ValueParts.at(whole, List.of(key.text())))
-              : Optional.empty();
-    }
+    Optional<TlaValue> value = ConversionCheck.at(place, state);
     return value.isPresent() && !Objects.requireNonNull(before.get(place)).matches(value.get());
   }
 

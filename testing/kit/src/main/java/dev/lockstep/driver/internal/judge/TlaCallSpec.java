@@ -112,13 +112,13 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
   public List<ActionCall> calls(ModelState state) {
     Set<ActionCall> calls = new LinkedHashSet<>();
     for (ActionCall step : evaluate(() -> space.steps(state)).keySet()) {
-      methods.rules(step.name()).ifPresent(rules -> calls.add(inputs(step, rules)));
+      methods.rules(step.name()).ifPresent(rules -> calls.add(rules.inputs(step)));
     }
     for (ActionCall step :
         ActionNames.of(model.unbounded()).offered(state.unbounded, MAX_OFFERED).calls()) {
       methods
           .rules(step.name())
-          .map(rules -> inputs(step, rules))
+          .map(rules -> rules.inputs(step))
           .filter(call -> !calls.contains(call) && methods.canReceive(step))
           .ifPresent(calls::add);
     }
@@ -341,16 +341,6 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
 
   private ModelState target(ModelState state, Transition step) {
     return evaluate(() -> space.target(state, step));
-  }
-
-  private static ActionCall inputs(ActionCall step, ActionRules rules) {
-    List<TlaValue> inputs = new ArrayList<>();
-    for (int i = 0; i < step.arguments().size(); i++) {
-      if (!rules.outputs().contains(i)) {
-        inputs.add(step.arguments().get(i));
-      }
-    }
-    return new ActionCall(step.name(), inputs);
   }
 
   /** Returns a step with the inputs of a call, and with a placeholder for each result. */

@@ -7,8 +7,10 @@ import dev.lockstep.driver.internal.ActionRules;
 import dev.lockstep.driver.internal.Declarations;
 import dev.lockstep.driver.internal.TypedSteps;
 import dev.lockstep.driver.internal.Wildcard;
+import dev.lockstep.driver.internal.binding.Binding;
 import dev.lockstep.driver.internal.binding.OfferedSteps;
 import dev.lockstep.driver.internal.binding.UntoldChoices;
+import dev.lockstep.driver.internal.code.CodeFailure;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.CodeUnderTest.Answer;
 import dev.lockstep.driver.internal.contract.DriverException;
@@ -65,6 +67,7 @@ public final class TrialContext {
   /** The number of states, among those that fit the code, whose offered calls are tried. */
   private static final int MAX_OFFERING_STATES = 4;
 
+  private final Binding.Bound bound;
   private final BoundedModel model;
   private final StateSpace space;
   private final Optional<TypedSteps> typed;
@@ -104,6 +107,7 @@ public final class TrialContext {
   private Optional<String> falseBeyondBounds = Optional.empty();
   private Optional<String> undecided = Optional.empty();
   private Map.@Nullable Entry<List<Object>, PossibleStates> lastStart;
+  private boolean hasThrownEarlyFailure;
   private boolean hasTellingAnswer;
   private boolean hasStepBeyondBounds;
   private boolean hasGivenUp;
@@ -116,32 +120,26 @@ public final class TrialContext {
    * @param calls the calls of the whole model
    */
   public static TrialContext ofGraph(
-      BoundedModel model,
-      CodeUnderTest code,
-      TrialRules rules,
-      StateGraph graph,
-      Collection<ActionCall> calls)
+      CodeUnderTest code, TrialRules rules, StateGraph graph, Collection<ActionCall> calls)
       throws SpecException {
-    return new TrialContext(
-        model, code, rules, Optional.of(graph), calls, /* keepsToBounds= */ true);
+    return new TrialContext(code, rules, Optional.of(graph), calls, /* keepsToBounds= */ true);
   }
 
   /** Returns the context for walks without a graph. */
-  public static TrialContext ofWalks(
-      BoundedModel model, CodeUnderTest code, TrialRules rules, boolean keepsToBounds)
+  public static TrialContext ofWalks(CodeUnderTest code, TrialRules rules, boolean keepsToBounds)
       throws SpecException {
-    return new TrialContext(model, code, rules, Optional.empty(), List.of(), keepsToBounds);
+    return new TrialContext(code, rules, Optional.empty(), List.of(), keepsToBounds);
   }
 
   private TrialContext(
-      BoundedModel model,
       CodeUnderTest code,
       TrialRules rules,
       Optional<StateGraph> graph,
       Collection<ActionCall> calls,
       boolean keepsToBounds)
       throws SpecException {
-    this.model = model;
+    this.bound = rules.bound();
+    this.model = bound.model();
     this.graph = graph;
     this.typed = code.typed();
     this.freedom = rules.options().freedom();
@@ -183,7 +181,7 @@ public final class TrialContext {
     this.omissions = new OmissionCounter(model.spec().variables());
     this.reads = graph.map(ReadCheck::new).orElseGet(ReadCheck::new);
     this.offered = new OfferedSteps(model, code, declared);
-    this.untold = new UntoldChoices(model, code);
+    this.untold = new UntoldChoices(bound, code);
     universe.forEach(offered::recordAllowed);
     for (String action : model.spec().actionLabels()) {
       if (isCallable(action) && code.names(action)) {
@@ -200,6 +198,25 @@ public final class TrialContext {
   /** Returns whether the code can be asked to take an action. */
   public boolean isCallable(String action) {
     return !unsupported.containsKey(action) && !declared.uncalled().contains(action);
+  }
+
+  /** Throws at the start of the first path if the code has already failed while it was bound. */
+  void throwEarlyFailure() throws CodeFailure {
+    if (!hasThrownEarlyFailure && bound.earlyFailure().isPresent()) {
+      hasThrownEarlyFailure = true;
+      throw bound.earlyFailure().get();
+    }
+  }
+
+  /** Returns whether the model omits the steps of an action, which the code may yet offer. */
+  boolean isOmitted(String action) {
+    return bound.leftOut().contains(action);
+  }
+
+  /** Returns whether a walk without a graph has to end, because too many states fit it. */
+  public boolean hasTooManyStates(TrialWalk walk) {
+    // Many states may fit from the very start if the code makes choices of its own.
+    return graph.isEmpty() && followsPaths() && walk.states().size() > MAX_WALK_STATES;
   }
 
   /** Returns whether the code has a method for an action, or lists it. */

@@ -1,6 +1,7 @@
 package dev.lockstep.driver.internal.judge;
 
 import dev.lockstep.driver.internal.Declarations;
+import dev.lockstep.driver.internal.binding.Binding;
 import dev.lockstep.driver.internal.contract.TrialOptions;
 import java.util.SortedMap;
 
@@ -12,6 +13,7 @@ import java.util.SortedMap;
  * @param notation the way in which a finding advises a declaration
  */
 public record TrialRules(
+    Binding.Bound bound,
     TrialOptions options,
     Declarations declared,
     SortedMap<String, String> unsupported,

@@ -159,11 +159,6 @@ public final class TrialWalk {
     return calls;
   }
 
-  /** Returns the calls so far. */
-  public List<ActionCall> calls() {
-    return List.copyOf(findings.calls());
-  }
-
   /** Returns the latest call, with the values that the code returned. */
   public ActionCall lastCall() {
     return findings.calls().getLast();
@@ -197,6 +192,7 @@ public final class TrialWalk {
     Answer answer;
     try {
       context.stalls().prepare(space.values(given));
+      context.throwEarlyFailure();
       answer = code.init(space.values(given));
     } catch (CodeFailure e) {
       throw new FindingException(findings.failed(e, Optional.empty(), Set.of()));
@@ -796,6 +792,7 @@ public final class TrialWalk {
     Set<ActionCall> allowed = allowed();
     for (LoggedCall offer : offers) {
       if (allowed.stream().anyMatch(call -> LoggedCalls.matches(offer, call))
+          || context.isOmitted(offer.action())
           || context.freedom().mayAccept().containsKey(offer.action())) {
         continue;
       }

@@ -16,7 +16,6 @@ import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.PipedImplementation;
 import dev.lockstep.driver.internal.contract.DriverException;
 import dev.lockstep.driver.internal.contract.Freedom;
-import dev.lockstep.driver.internal.contract.TrialOptions;
 import dev.lockstep.driver.internal.cover.GraphTrial;
 import dev.lockstep.driver.internal.judge.FurtherSteps;
 import dev.lockstep.driver.internal.judge.TlaCallSpec;
@@ -26,9 +25,11 @@ import dev.lockstep.driver.internal.summary.DriveWarnings;
 import dev.lockstep.driver.internal.walk.ScenarioTrial;
 import dev.lockstep.driver.internal.walk.WalkTrial;
 import dev.lockstep.kit.internal.Budget;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.trace.internal.Scenario;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,8 +51,10 @@ final class DriveEngine {
   private final CodeUnderTest code;
   private final Declarations declared;
 
-  /** Starts the code. */
-  DriveEngine(DriveRequest request, BoundedModel model, CodeUnderTest code) throws DriverException {
+  /** Starts the code, unless the spec has an error. */
+  DriveEngine(DriveRequest request, BoundedModel model, CodeUnderTest code)
+      throws DriverException, SpecException {
+    InspectableSpec.refuseErrors(DriveWarnings.ofSpec(model), request.strict);
     try {
       code.open(model.header(), model.constants(), model.texts());
     } catch (CodeFailure e) {
@@ -71,89 +74,83 @@ final class DriveEngine {
           .calls()
           .forEach(call -> steps.add(call.name()));
     }
-    return bind(steps, (labelled, bound) -> run(labelled, bound, progress));
-  }
-
-  private DriveResult run(
-      BoundedModel labelled, CodeUnderTest bound, Consumer<DriveProgress> progress)
-      throws DriverException, SpecException {
-    TrialOptions options = request.options;
-    ActionNameValidator.check("what may be refused", options.freedom().mayRefuse().keySet(), bound);
-    ActionNameValidator.check(
-        "what may be accepted", options.freedom().mayAccept().keySet(), bound);
+    TrialRules rules = bind(steps);
+    requireKnownFreedoms(rules);
     DriveSummary summary =
         request.plan.isPresent()
-            ? new WalkTrial(labelled, bound, rules(bound), request.plan.get()).run()
-            : new GraphTrial(labelled, bound, rules(bound), progress).run();
+            ? new WalkTrial(code, rules, request.plan.get()).run()
+            : new GraphTrial(code, rules, progress).run();
     List<Diagnostic> warnings =
         request.plan.isPresent() ? DriveWarnings.ofWalks(summary) : DriveWarnings.ofCover(summary);
-    return new DriveResult(labelled, assess(summary, warnings), summary, request.plan);
+    return new DriveResult(rules.bound().model(), assess(summary, warnings), summary, request.plan);
   }
 
   ReplayResult replay(Scenario scenario, Consumer<ReplayedStep> audience)
       throws DriverException, SpecException {
     Set<String> steps = new HashSet<>();
     scenario.events().forEach(event -> steps.add(Scenario.call(event).action()));
-    return bind(
-        steps,
-        (labelled, bound) -> {
-          DriveSummary summary =
-              ScenarioTrial.run(labelled, bound, scenario, rules(bound), audience);
-          return new ReplayResult(
-              labelled,
-              assess(summary, DriveWarnings.ofWalks(summary)),
-              scenario,
-              summary.finding());
-        });
+    TrialRules rules = bind(steps);
+    DriveSummary summary = ScenarioTrial.run(code, scenario, rules, audience);
+    Assessment assessment = assess(summary, DriveWarnings.ofWalks(summary));
+    return new ReplayResult(rules.bound().model(), assessment, scenario, summary.finding());
   }
 
   CallSpec<?> callSpec(TlaCallSpec.Methods methods) throws DriverException, SpecException {
-    Freedom freedom = request.options.freedom();
-    return bind(
-        Set.of(),
-        (labelled, bound) -> {
-          ActionNameValidator.check("what may be refused", freedom.mayRefuse().keySet(), bound);
-          ActionNameValidator.check("what may be accepted", freedom.mayAccept().keySet(), bound);
-          return new TlaCallSpec(labelled, methods, rules(bound).declared(), freedom);
-        });
+    TrialRules rules = bind(Set.of());
+    requireKnownFreedoms(rules);
+    return new TlaCallSpec(
+        rules.bound().model(), methods, rules.declared(), rules.options().freedom());
   }
 
   /**
-   * Runs a trial under the names of actions that the code knows.
+   * Returns the rules of a trial under the names of actions that the code knows.
    *
    * @param steps the names of the steps that are replayed
    */
-  private <T> T bind(Set<String> steps, Binding.Attempt<T> trial)
-      throws DriverException, SpecException {
+  private TrialRules bind(Set<String> steps) throws DriverException, SpecException {
     Set<String> mentioned = new HashSet<>(request.options.freedom().mayRefuse().keySet());
     mentioned.addAll(request.options.freedom().mayAccept().keySet());
     mentioned.addAll(declared.endings().keySet());
-    Budget budget = request.options.exploration();
-    return new Binding(
-            model,
-            code,
-            declared,
-            request.plan.isPresent() ? budget.atMost(MAX_SEARCHED_STATES) : budget)
-        .run(steps, mentioned, trial);
-  }
-
-  private TrialRules rules(CodeUnderTest bound) throws DriverException {
-    ActionNameValidator.check("mayEndAs", declared.endings().keySet(), bound);
+    Budget all = request.options.exploration();
+    Budget budget = request.plan.isPresent() ? all.atMost(MAX_SEARCHED_STATES) : all;
+    Binding.Bound bound = new Binding(model, code, declared, budget).bind(steps, mentioned);
+    requireKnown("mayEndAs", declared.endings().keySet(), bound);
     Set<String> callable = new HashSet<>(code.actions().keySet());
     callable.addAll(declared.endings().keySet());
+    SortedMap<String, String> unsupported = new TreeMap<>(code.unsupported());
+    unsupported.keySet().removeAll(bound.leftOut());
     // An action that the code takes by itself is tested, although no call can cause it.
-    SortedMap<String, String> unsupported = new TreeMap<>(bound.unsupported());
     unsupported.keySet().removeAll(declared.needingNoCall());
     FurtherSteps.Notation notation =
         code instanceof PipedImplementation
             ? FurtherSteps.Notation.COMMAND
             : FurtherSteps.Notation.DRIVE;
     return new TrialRules(
+        bound,
         request.options,
         declared.forCodeWith(callable),
         unsupported,
         request.isToldStart,
         notation);
+  }
+
+  private static void requireKnownFreedoms(TrialRules rules) throws DriverException {
+    Freedom freedom = rules.options().freedom();
+    requireKnown("what may be refused", freedom.mayRefuse().keySet(), rules.bound());
+    requireKnown("what may be accepted", freedom.mayAccept().keySet(), rules.bound());
+  }
+
+  /** Checks that the code has been bound to all actions that an option names. */
+  private static void requireKnown(String option, Set<String> actions, Binding.Bound bound)
+      throws DriverException {
+    Set<String> known = bound.actions().keySet();
+    for (String action : actions) {
+      if (!known.contains(action)) {
+        throw new DriverException(
+            option + ": the spec has no action " + action + Texts.didYouMean(action, known),
+            "Its actions are: " + String.join(", ", known) + ".");
+      }
+    }
   }
 
   private Assessment assess(DriveSummary summary, List<Diagnostic> ofTrial) {

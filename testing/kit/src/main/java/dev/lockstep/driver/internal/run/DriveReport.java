@@ -7,6 +7,7 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.diagram.internal.ShortName;
 import dev.lockstep.driver.internal.contract.Finding;
+import dev.lockstep.kit.internal.Texts;
 import dev.lockstep.observation.internal.Difference;
 import dev.lockstep.observation.internal.Observations;
 import dev.lockstep.paths.internal.BoundedModel;
@@ -173,7 +174,6 @@ final class DriveReport {
   }
 
   private static String sentence(Finding finding) {
-    String clause = finding.kind().sentence();
-    return Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
+    return Texts.capitalize(finding.kind().sentence()) + ".";
   }
 }

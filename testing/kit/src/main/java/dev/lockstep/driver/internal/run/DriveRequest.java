@@ -12,12 +12,10 @@ import dev.lockstep.driver.internal.contract.DriverException;
 import dev.lockstep.driver.internal.contract.Freedom;
 import dev.lockstep.driver.internal.contract.TrialOptions;
 import dev.lockstep.driver.internal.judge.TlaCallSpec;
-import dev.lockstep.driver.internal.summary.DriveWarnings;
 import dev.lockstep.kit.internal.Budget;
 import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.paths.internal.Cover;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.trace.internal.Scenario;
 import java.time.Duration;
 import java.util.Optional;
@@ -62,7 +60,7 @@ public final class DriveRequest {
    */
   public DriveResult run(BoundedModel model, CodeUnderTest code, Consumer<DriveProgress> progress)
       throws DriverException, SpecException {
-    InspectableSpec.refuseErrors(DriveWarnings.ofSpec(model), strict);
+
     return new DriveEngine(this, model, code).run(progress);
   }
 
@@ -70,14 +68,14 @@ public final class DriveRequest {
   public ReplayResult replay(
       BoundedModel model, CodeUnderTest code, Scenario scenario, Consumer<ReplayedStep> audience)
       throws DriverException, SpecException {
-    InspectableSpec.refuseErrors(DriveWarnings.ofSpec(model), strict);
+
     return new DriveEngine(this, model, code).replay(scenario, audience);
   }
 
   /** Binds the code as {@link #run} does, and returns the specification of its calls. */
   public CallSpec<?> callSpec(BoundedModel model, CodeUnderTest code, TlaCallSpec.Methods methods)
       throws DriverException, SpecException {
-    InspectableSpec.refuseErrors(DriveWarnings.ofSpec(model), strict);
+
     return new DriveEngine(this, model, code).callSpec(methods);
   }
 

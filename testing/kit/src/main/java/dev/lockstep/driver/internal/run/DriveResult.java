@@ -21,7 +21,6 @@ import dev.lockstep.report.internal.RunsPage;
 import dev.lockstep.report.internal.ShownRun;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,12 +54,7 @@ public record DriveResult(
       }
       start += model.spec().withinConstraints(state) ? 1 : 0;
     }
-    List<ActionCall> calls = new ArrayList<>();
-    finding.run().forEach(step -> step.action().ifPresent(calls::add));
-    if (finding.kind() != Finding.Kind.OFFERED && finding.kind() != Finding.Kind.NOT_OFFERED) {
-      finding.action().ifPresent(calls::add);
-    }
-    return new StepScript(start, calls);
+    return new StepScript(start, finding.calls());
   }
 
   @Override
@@ -109,7 +103,7 @@ public record DriveResult(
                 + ")");
     if (summary.finding().isPresent()) {
       lines.add("");
-      lines.addAll(FindingText.lines(summary.finding().get(), columns, model));
+      lines.addAll(FindingText.lines(summary.finding().get(), columns, model.stepNames()));
       if (lines.size() > 3 * KEPT_LINES) {
         List<String> middle = lines.subList(KEPT_LINES, lines.size() - KEPT_LINES);
         String gap = "  … " + TextFormats.count(middle.size(), "more line");
@@ -131,11 +125,7 @@ public record DriveResult(
       lines.add(
           TextFormats.count(summary.beyondTried, "step") + " taken beyond the bounds of the model");
     }
-    summary
-        .freedom
-        .mayAccept()
-        .forEach(
-            (action, reason) -> lines.add("left open: " + action + " may be accepted: " + reason));
+
     lines.addAll(SummaryText.declarations(summary));
     return lines;
   }

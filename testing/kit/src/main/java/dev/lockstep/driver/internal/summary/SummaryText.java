@@ -203,17 +203,17 @@ public final class SummaryText {
                     format(
                         "left open: %s may be refused, and was %,d times: %s",
                         action, summary.refusals.getOrDefault(action, 0L), reason)));
+    return lines;
+  }
+
+  /** Returns the lines about the steps and the initial states that the code may choose itself. */
+  public static List<String> declarations(DriveSummary summary) {
+    List<String> lines = new ArrayList<>();
     summary
         .freedom
         .mayAccept()
         .forEach(
             (action, reason) -> lines.add("left open: " + action + " may be accepted: " + reason));
-    return lines;
-  }
-
-  /** Returns the lines about the steps and the initial states that the code chooses itself. */
-  public static List<String> declarations(DriveSummary summary) {
-    List<String> lines = new ArrayList<>();
     if (!summary.declared.internal().isEmpty()) {
       lines.add(
           "internal, so any call may take them: " + String.join(", ", summary.declared.internal()));

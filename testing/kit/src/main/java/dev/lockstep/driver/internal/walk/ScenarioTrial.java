@@ -37,16 +37,13 @@ public final class ScenarioTrial {
 
   /** Replays a scenario, and shows each step to {@code audience}. */
   public static DriveSummary run(
-      BoundedModel model,
-      CodeUnderTest code,
-      Scenario scenario,
-      TrialRules rules,
-      Consumer<ReplayedStep> audience)
+      CodeUnderTest code, Scenario scenario, TrialRules rules, Consumer<ReplayedStep> audience)
       throws DriverException, SpecException {
 
+    BoundedModel model = rules.bound().model();
     StateGraph graph =
         StateGraphBuilder.explore(model.spec(), rules.options().exploration(), progress -> {});
-    TrialContext context = TrialContext.ofGraph(model, code, rules, graph, graph.calls());
+    TrialContext context = TrialContext.ofGraph(code, rules, graph, graph.calls());
     TrialWalk walk = new TrialWalk(context, code, start(scenario, context));
     DriveSummary summary = new DriveSummary();
     int replayed = 0;

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Removes steps from a walk as long as the same action shows the same kind of difference.
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
  * does. A step that the spec no longer allows is therefore replaced by one that differs only in its
  * numbers, or else is left out.
  */
-final class WalkShrinker {
+public final class WalkShrinker {
   private static final Duration MAX_TIME = Duration.ofSeconds(10);
   private static final int MAX_SLIDING_BLOCK = 4;
 
@@ -46,7 +45,8 @@ final class WalkShrinker {
   /** A step of the walk, with whether the spec allowed it and whether it changed the state. */
   private record Attempt(ActionCall call, boolean wasAllowed, boolean hadEffect) {}
 
-  WalkShrinker(TrialContext context, CodeUnderTest code, TrialWalk walk, Finding found) {
+  /** Prepares the search for a walk that has ended with a finding. */
+  public WalkShrinker(TrialContext context, CodeUnderTest code, TrialWalk walk, Finding found) {
     this.context = context;
     this.code = code;
     this.start = walk.firstState();
@@ -54,15 +54,12 @@ final class WalkShrinker {
     this.best = found;
   }
 
-  Finding shrink() throws DriverException {
+  /** Returns the finding with the shortest run that was found. */
+  public Finding shrink() throws DriverException {
     if (best.kind() == Finding.Kind.TIMED_OUT || (best.action().isEmpty() && !endsWalks)) {
       return best;
     }
-    if (!reproduces(
-        Stream.concat(
-                best.run().stream().flatMap(step -> step.action().stream()), best.action().stream())
-            .map(call -> new Attempt(call, false, true))
-            .toList())) {
+    if (!reproduces(best.calls().stream().map(call -> new Attempt(call, false, true)).toList())) {
       return Findings.notRepeated(best);
     }
     int before;
@@ -85,7 +82,7 @@ final class WalkShrinker {
 
   private void removeAll(Predicate<Attempt> unwanted) throws DriverException {
     List<Attempt> fewer = new ArrayList<>(attempts);
-    if (hasTime() && fewer.subList(0, fewer.size() - (endsWalks ? 0 : 1)).removeIf(unwanted)) {
+    if (hasTime() && fewer.subList(0, removable().size()).removeIf(unwanted)) {
       reproduces(fewer);
     }
   }
@@ -111,18 +108,19 @@ final class WalkShrinker {
     Set<List<Attempt>> tried = new HashSet<>();
     new DeltaDebugging(MAX_SLIDING_BLOCK, () -> !hasTime())
         .<Attempt, DriverException, DriverException>minimal(
-            withoutLast(),
+            removable(),
             (fewer, _) -> {
               List<Attempt> candidate = new ArrayList<>(fewer);
-              candidate.add(attempts.getLast());
+              candidate.addAll(attempts.subList(removable().size(), attempts.size()));
               return tried.add(candidate) && reproduces(candidate)
-                  ? Optional.of(withoutLast())
+                  ? Optional.of(removable())
                   : Optional.empty();
             });
   }
 
-  private List<Attempt> withoutLast() {
-    return attempts.subList(0, Math.max(0, attempts.size() - 1));
+  /** Returns the steps without the last one, if the difference is in that step. */
+  private List<Attempt> removable() {
+    return attempts.subList(0, attempts.size() - (endsWalks || best.isAboutOffers() ? 0 : 1));
   }
 
   /** Takes the steps, and keeps them if they show the difference. */
@@ -132,8 +130,7 @@ final class WalkShrinker {
     try {
       walk.start();
       for (Attempt attempt : candidate) {
-        if (walk.isLeftOpen()
-            || (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES)) {
+        if (walk.isLeftOpen() || context.hasTooManyStates(walk)) {
           return false;
         }
         Set<ActionCall> allowed = walk.possibleCalls();
@@ -151,6 +148,9 @@ final class WalkShrinker {
           taken.set(
               taken.size() - 1, new Attempt(call.get(), isAllowed, !before.equals(walk.states())));
         }
+      }
+      if (best.isAboutOffers() && !walk.isLeftOpen()) {
+        walk.askEnabled();
       }
       if (endsWalks) {
         walk.end();

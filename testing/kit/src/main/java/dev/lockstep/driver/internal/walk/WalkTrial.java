@@ -16,7 +16,6 @@ import dev.lockstep.driver.internal.judge.TrialContext;
 import dev.lockstep.driver.internal.judge.TrialRules;
 import dev.lockstep.driver.internal.judge.TrialWalk;
 import dev.lockstep.driver.internal.summary.DriveSummary;
-import dev.lockstep.paths.internal.BoundedModel;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.SpecState;
@@ -74,7 +73,7 @@ public final class WalkTrial {
   private long notApplicable;
   private long beyondBounds;
 
-  public WalkTrial(BoundedModel model, CodeUnderTest code, TrialRules rules, WalkPlan plan)
+  public WalkTrial(CodeUnderTest code, TrialRules rules, WalkPlan plan)
       throws DriverException, SpecException {
     this.code = code;
     this.options = rules.options();
@@ -82,13 +81,15 @@ public final class WalkTrial {
     this.plan = plan;
     this.context =
         TrialContext.ofWalks(
-            model, code, rules, plan instanceof WalkPlan.Sample sample && sample.withinBounds());
+            code, rules, plan instanceof WalkPlan.Sample sample && sample.withinBounds());
     this.space = context.space();
     if (space.starts().isEmpty()) {
       throw new DriverException(
           "the model has no initial state", "Check Init and the constraints.");
     }
-    model.spec().actionLabels().stream().filter(context::isCallable).forEach(actions::add);
+    context.model().spec().actionLabels().stream()
+        .filter(context::isCallable)
+        .forEach(actions::add);
     this.random = new SplittableRandom(options.seed());
     this.walk = new TrialWalk(context, code, 0);
   }
@@ -201,8 +202,7 @@ public final class WalkTrial {
   private void follow(StepChooser chooser, WalkPlan.Sample sample)
       throws FindingException, DriverException, SpecException {
     while (!walk.isLeftOpen() && mayContinue(sample)) {
-      // Many states may fit from the very start if the code makes choices of its own.
-      if (context.followsPaths() && walk.states().size() > TrialContext.MAX_WALK_STATES) {
+      if (context.hasTooManyStates(walk)) {
         warnOfShortWalk(
             "over "
                 + TrialContext.MAX_WALK_STATES
