@@ -56,6 +56,27 @@ class SimulatedHostsTest {
     assertThat(search("log", model, RUNS)).contains("log-file: holds");
   }
 
+  /** A process that restarts after a failed sync reads bytes that the disk does not have. */
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "log"})
+  void a_power_failure_after_a_failed_sync_loses_nothing(String system) throws Exception {
+    String nodes = system.equals("raft") ? "n1 n2 n3" : "n1";
+    String round =
+        "fail-sync ALL\nsleep 5000\npower-off ALL\nstart ALL\nsleep 2500\n".replace("ALL", nodes);
+
+    TestBedResult result = limit(bed(system), 3).schedule(round.repeat(3)).run();
+
+    assertThat(result.toString()).contains(": holds (3 runs");
+    assertThat(result.folder().resolve("timeline.txt"))
+        .content()
+        .containsPattern("a sync of \\S+ fails");
+  }
+
+  private static TestBed<Void> bed(String system) {
+    return system.equals("raft") ? RaftOnHosts.bed() : LogFileOnHosts.bed();
+  }
+
   @Test
   @Tag("long")
   void raft_survives_a_rolling_upgrade_from_the_last_release_under_all_faults() throws Exception {
@@ -131,7 +152,7 @@ class SimulatedHostsTest {
   /** Performs a number of runs of one system, or fewer if one is violated. */
   static final class Search {
     public static void main(String[] arguments) {
-      TestBed<Void> bed = arguments[0].equals("raft") ? RaftOnHosts.bed() : LogFileOnHosts.bed();
+      TestBed<Void> bed = bed(arguments[0]).with("failing-sync");
       bed.runs(Integer.parseInt(arguments[1])).shrinkTime(Duration.ZERO).runAndExit();
     }
   }
