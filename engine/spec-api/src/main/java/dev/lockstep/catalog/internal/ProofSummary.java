@@ -29,8 +29,14 @@ public record ProofSummary(
    * The statement of one theorem.
    *
    * @param premises the formulas that the theorem assumes in addition to the spec
+   * @param liveness whether the theorem is in the protocol's separate proof of liveness
    */
-  public record Statement(List<String> properties, List<String> premises) {
+  public record Statement(List<String> properties, List<String> premises, boolean liveness) {
+    /** Creates a statement that is not in a separate proof of liveness. */
+    public Statement(List<String> properties, List<String> premises) {
+      this(properties, premises, false);
+    }
+
     /** Copies the lists. */
     public Statement {
       properties = List.copyOf(properties);
@@ -52,6 +58,11 @@ public record ProofSummary(
     theorems = List.copyOf(theorems);
     assumptions = List.copyOf(assumptions);
     onlyModelChecked = List.copyOf(onlyModelChecked);
+  }
+
+  /** Returns whether the protocol has a proof of liveness. */
+  public boolean provesLiveness() {
+    return theorems.stream().anyMatch(Statement::liveness);
   }
 
   /** Returns the statements of all theorems, with each formula enclosed in {@code quote}. */
@@ -81,7 +92,12 @@ public record ProofSummary(
         node.required("specification").asText(),
         node.required("theorems")
             .valueStream()
-            .map(theorem -> new Statement(texts(theorem, "properties"), texts(theorem, "premises")))
+            .map(
+                theorem ->
+                    new Statement(
+                        texts(theorem, "properties"),
+                        texts(theorem, "premises"),
+                        theorem.path("liveness").asBoolean()))
             .toList(),
         texts(node, "assumptions"),
         texts(node, "onlyModelChecked"));

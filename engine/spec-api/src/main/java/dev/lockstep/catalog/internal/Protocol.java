@@ -96,6 +96,11 @@ public record Protocol(
     return spec + "Proof";
   }
 
+  /** Returns the name of the module that proves the protocol's liveness, if there is one. */
+  public String livenessProofModule() {
+    return spec + "LivenessProof";
+  }
+
   /** Returns this protocol with the substitutions and the diagram that it inherits from a base. */
   Protocol inheritFrom(Protocol extended) {
     SortedMap<String, String> all = new TreeMap<>(extended.substitutions);

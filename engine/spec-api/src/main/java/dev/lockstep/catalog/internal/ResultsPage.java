@@ -111,7 +111,7 @@ public final class ResultsPage {
         ## Proof
 
         [%1$s.tla](%1$s.tla) has theorems about `%2$s`%7$s for all values of the constants that meet the
-        assumptions. `./lockstep prove %3$s` checks them. Liveness and the Java code are not proved.
+        assumptions. `./lockstep prove %3$s` checks them. %8$s
 
         - With a proof: %4$s
         - Only model checked: %5$s
@@ -125,7 +125,11 @@ public final class ResultsPage {
                 summary.theoremsText("`"),
                 summary.onlyModelCheckedText("`"),
                 ProofSummary.join(summary.assumptions(), "; ", "`"),
-                module.equals(protocol.spec()) ? "" : " of the module " + module);
+                module.equals(protocol.spec()) ? "" : " of the module " + module,
+                summary.provesLiveness()
+                    ? "Those about liveness are in\n[%1$s.tla](%1$s.tla). The Java code is not proved."
+                        .formatted(protocol.livenessProofModule())
+                    : "Liveness and the Java code are not proved.");
   }
 
   /**

@@ -35,8 +35,11 @@ final class ProofNotes {
       output.line("  only model checked: " + summary.onlyModelCheckedText(""));
     }
     output.line(
-        ProgramName.substitute(
-                "  only `lockstep prove %s` checks the proof; liveness and the Java code have none")
-            .formatted(protocol.name()));
+        ProgramName.substitute("  only `lockstep prove %s` checks the proof; %s none")
+            .formatted(
+                protocol.name(),
+                proof.filter(one -> one.summary().provesLiveness()).isPresent()
+                    ? "the Java code has"
+                    : "liveness and the Java code have"));
   }
 }

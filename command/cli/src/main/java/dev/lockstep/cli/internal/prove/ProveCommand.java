@@ -185,9 +185,8 @@ public final class ProveCommand implements Callable<Integer> {
       return;
     }
     prove(name, ProofSource.of(files), interruption);
-    Optional<ProofSource> onWire = ProofSource.onWire(files);
-    if (onWire.isPresent()) {
-      prove(onWire.get().spec().module(), onWire.get(), interruption);
+    for (ProofSource further : ProofSource.further(files)) {
+      prove(further.spec().module(), further, interruption);
     }
   }
 

@@ -206,10 +206,10 @@ final class ProveCommandTest {
   }
 
   @Test
-  void a_liveness_theorem_is_rejected_with_its_location() throws IOException {
-    CommandRun run = prove("THEOREM Spec => <>free");
+  void a_theorem_about_fairness_is_rejected_with_its_location() throws IOException {
+    CommandRun run = prove("THEOREM Spec => WF_free(Next)");
 
-    run.assertBadInput().contains(folder.resolve("My.tla") + ":3:17: ", "liveness");
+    run.assertBadInput().contains(folder.resolve("My.tla") + ":3:17: ", "claims fairness");
   }
 
   @ParameterizedTest

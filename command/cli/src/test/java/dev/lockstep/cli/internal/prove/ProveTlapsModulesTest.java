@@ -218,7 +218,7 @@ final class ProveTlapsModulesTest {
                 Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)
                 AXIOM \\A S : S \\subseteq S
                 Equal == a = b /\\ a <= 3
-                THEOREM Ends == Spec => <>(a = 3)
+                THEOREM Ends == Spec => (a = 1 ~> [](a = 3))
                 LEMMA Sets == ASSUME NEW F(_) PROVE F(1) = F(1) OBVIOUS
                 USE DEF vars
                 THEOREM Spec => []Safe

@@ -307,8 +307,8 @@ public enum ResultCode {
    */
   DIFFERENT_SPEC(Effect.WARNING),
   /**
-   * A property of the configuration asks for liveness, which no proof covers. Check it with {@code
-   * check}.
+   * A property of the configuration asks for liveness that no theorem proves for its spec. State
+   * it, or use {@code check}.
    */
   UNPROVED_LIVENESS(Effect.WARNING),
   /** The proof does not cover a theorem of an extended module. Prove that module too. */

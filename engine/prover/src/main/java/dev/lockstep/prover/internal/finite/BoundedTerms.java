@@ -14,6 +14,7 @@ import dev.lockstep.prover.internal.symbolic.SymbolicValues;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.symbolic.TypeSets;
 import dev.lockstep.prover.internal.translation.SymbolicEvaluator;
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;

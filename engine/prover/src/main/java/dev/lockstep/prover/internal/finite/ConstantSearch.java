@@ -21,6 +21,7 @@ import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.SymbolicEvaluator;
 import dev.lockstep.prover.internal.translation.SymbolicTransition;
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;

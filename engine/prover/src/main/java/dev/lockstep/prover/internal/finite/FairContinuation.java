@@ -3,6 +3,7 @@ package dev.lockstep.prover.internal.finite;
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.FairnessAnalysis;
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.SpecState;

@@ -10,6 +10,7 @@ import static dev.lockstep.prover.internal.smt.Logic.not;
 import static dev.lockstep.prover.internal.smt.Logic.or;
 
 import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.prover.internal.proof.LivenessObligations.Explanations;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Theorem;
@@ -99,6 +100,17 @@ final class InductionSearch {
       return goals;
     }
 
+    /** Returns the goals that may explain an open obligation of a liveness theorem. */
+    static List<Goal> of(Proof proof, Obligation open, Explanations explanations) {
+      Theorem theorem = explanations.theorem();
+      List<Claim> usable = proof.usableIn(theorem).stream().map(Proof.Invariant::claim).toList();
+      TheoremGroup group = TheoremGroup.of(proof, List.of(theorem));
+      return explanations.claims().stream()
+          .map(claim -> Stream.concat(usable.stream(), Stream.of(claim)).toList())
+          .map(claims -> new Goal(open, group.withClaims(claims)))
+          .toList();
+    }
+
     Claim claim() {
       return group.claims().getLast();
     }
@@ -107,8 +119,12 @@ final class InductionSearch {
       return group.claims().stream().limit(group.claims().size() - 1L).map(Claim::formula).toList();
     }
 
-    boolean isLemma() {
-      return obligation.kind() == Obligation.Kind.LEMMA;
+    boolean isAboutOneState() {
+      return obligation.kind() != Obligation.Kind.STEP && claim().kind() == Claim.Kind.ALWAYS;
+    }
+
+    boolean isAbout(String action) {
+      return obligation.detail().isEmpty() || obligation.detail().equals(action);
     }
   }
 
@@ -173,11 +189,11 @@ final class InductionSearch {
             .map(Definition::body)
             .toList();
     List<Expr> cases = new ArrayList<>();
-    if (goal.isLemma()) {
+    if (goal.isAboutOneState()) {
       cases.add(not(terms.all(now, claim)));
     } else {
       for (SymbolicTransition step : TransitionSystem.steps(spec, now)) {
-        if (step.action().equals(goal.obligation().detail())) {
+        if (goal.isAbout(step.action())) {
           SymbolicEvaluator both = now.inStepTo(step.state());
           SymbolicEvaluator after = now.inState(step.state());
           cases.add(
@@ -244,7 +260,7 @@ final class InductionSearch {
     if (!model.meetsPremises() || !model.allHold(goal.hypotheses(), from, from)) {
       return Optional.empty();
     }
-    if (goal.isLemma()) {
+    if (goal.isAboutOneState()) {
       return model.holds(claim.formula(), from, from)
           ? Optional.empty()
           : Optional.of(model.counterexample(claim, from, List.of()));
@@ -253,7 +269,7 @@ final class InductionSearch {
     // name matches.
     List<String> named =
         model.actions().stream()
-            .filter(action -> TlcModel.originalName(action).equals(goal.obligation().detail()))
+            .filter(action -> goal.isAbout(TlcModel.originalName(action)))
             .toList();
     for (String action : named.isEmpty() ? model.actions() : named) {
       for (SpecStep step : model.steps(from, action)) {

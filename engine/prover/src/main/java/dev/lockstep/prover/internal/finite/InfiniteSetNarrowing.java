@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param replaced the definitions that were overridden as the model's configuration specifies
  * @param states the number of distinct states that were visited
  * @param complete whether all reachable states of the model were visited
+ * @param isOfLiveness whether the properties are liveness, and were evaluated on the cycles instead
  * @param disagreement a run that violates a proved theorem, which indicates a bug in the prover
  */
 public record ModelCheckResult(
@@ -20,4 +21,5 @@ public record ModelCheckResult(
     List<String> replaced,
     int states,
     boolean complete,
+    boolean isOfLiveness,
     Optional<ProofCounterexample> disagreement) {}

@@ -3,6 +3,7 @@ package dev.lockstep.prover.internal.finite;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.prover.internal.proof.LivenessObligations;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofObligations;
@@ -16,6 +17,7 @@ import dev.lockstep.prover.internal.symbolic.SymbolicValue;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.KindGuess;
 import dev.lockstep.prover.internal.translation.SymbolicEvaluator;
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -50,6 +52,7 @@ public final class SmallModel {
   private static final int RANDOM_STEPS = 3_000;
 
   private final Proof proof;
+  private final LivenessObligations liveness;
   private final SmallModelConfig given;
   private final ConstantSearch constants;
   private final List<KindGuess> guesses;
@@ -80,6 +83,7 @@ public final class SmallModel {
       long seed)
       throws SpecException {
     this.proof = proof;
+    this.liveness = obligations.liveness();
     this.given = SmallModelConfig.of(proof, source, overrides).with(solver);
     this.guesses = obligations.guesses();
     this.constants = new ConstantSearch(obligations.system().now(), guesses, solver);
@@ -177,6 +181,9 @@ public final class SmallModel {
   }
 
   private boolean holdsInAllConfiguredStates() throws InterruptedException {
+    if (!LivenessSearch.of(proof).isEmpty()) {
+      return false;
+    }
     for (TheoremGroup group : TheoremGroup.of(proof)) {
       SmallModelConfig config =
           given
@@ -213,7 +220,86 @@ public final class SmallModel {
                 }
               });
     }
+    for (LivenessSearch search : LivenessSearch.of(proof)) {
+      crossCheck(search).ifPresent(checks::add);
+    }
     return checks;
+  }
+
+  /**
+   * Model checks liveness theorems. A search that is cut short finds few cycles, so the constants
+   * shrink until one is complete.
+   */
+  private Optional<ModelCheckResult> crossCheck(LivenessSearch search) throws InterruptedException {
+    Set<SmallModelConfig> configs = new LinkedHashSet<>();
+    SmallModelConfig first = Objects.requireNonNull(witnessed.get(search.group().premises()));
+    configs.add(smaller(first, search.group()).orElse(first));
+    ofSize(given.exact(), search.group(), DEFAULT_SIZE - 1).ifPresent(configs::add);
+    Optional<ModelCheckResult> last = Optional.empty();
+    String problem = "the small model does not satisfy the premises.";
+    for (SmallModelConfig config : configs) {
+      try {
+        Optional<ModelCheckResult> check = crossCheck(search, config);
+        if (check.filter(one -> one.complete() || one.disagreement().isPresent()).isPresent()) {
+          return check;
+        }
+        last = check.isPresent() ? check : last;
+      } catch (SpecException e) {
+        problem = TheoremCrossCheck.readable(String.valueOf(e.getMessage()));
+      }
+    }
+    if (last.isEmpty()) {
+      warnings.add(
+          ResultCode.INCOMPLETE_CROSS_CHECK.with(
+              String.join(", ", search.names()) + " could not be model checked: " + problem));
+    }
+    return last;
+  }
+
+  private Optional<ModelCheckResult> crossCheck(LivenessSearch search, SmallModelConfig exact)
+      throws SpecException, InterruptedException {
+    try {
+      return search.run(exact);
+    } catch (SpecException beyondTlc) {
+      if (given.replacedDefinitions().isEmpty()) {
+        throw beyondTlc;
+      }
+      // A bound can take away the steps that bring progress, so a violation is no disagreement.
+      Optional<ModelCheckResult> check = search.run(exact.withDefinitionsOf(given));
+      Optional<ProofCounterexample> run = check.flatMap(ModelCheckResult::disagreement);
+      if (run.isPresent()) {
+        throw new SpecException(
+            given.source().configName(),
+            0,
+            0,
+            run.get().claim() + " is false with the replacements of this configuration.",
+            beyondTlc);
+      }
+      return check;
+    }
+  }
+
+  /** Searches for a fair behaviour that violates a liveness theorem, without any replacements. */
+  public Optional<ProofCounterexample> livenessViolation() throws InterruptedException {
+    for (LivenessSearch search :
+        given.separatesChoices() ? List.<LivenessSearch>of() : LivenessSearch.of(proof)) {
+      Set<SmallModelConfig> tried = new HashSet<>();
+      for (int size = 1; size <= DEFAULT_SIZE; size++) {
+        Optional<SmallModelConfig> config = ofSize(given.exact(), search.group(), size);
+        try {
+          Optional<ProofCounterexample> found =
+              config.isPresent() && tried.add(config.get())
+                  ? search.run(config.get()).flatMap(ModelCheckResult::disagreement)
+                  : Optional.empty();
+          if (found.isPresent()) {
+            return found;
+          }
+        } catch (SpecException beyondTlc) {
+          break;
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -454,15 +540,30 @@ public final class SmallModel {
   /**
    * Searches for a counterexample to an open obligation. For a step obligation, this is a step that
    * starts in a state that satisfies all invariants and that violates the claim. For a lemma, it is
-   * a single state. Other kinds of obligation have no counterexample.
+   * a single state. For liveness, it is either. Other kinds of obligation have no counterexample.
    *
    * <p>The state need not be reachable. Infinite sets take the values that the configuration gives
    * them.
    */
   public Optional<ProofCounterexample> counterexampleTo(Obligation open)
       throws InterruptedException {
+    Optional<LivenessObligations.Explanations> explanations = liveness.explanationsOf(open);
+    if (explanations.isEmpty()) {
+      return smallestCounterexample(InductionSearch.Goal.of(proof, open));
+    }
+    for (InductionSearch.Goal goal : InductionSearch.Goal.of(proof, open, explanations.get())) {
+      Optional<ProofCounterexample> found = smallestCounterexample(List.of(goal));
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<ProofCounterexample> smallestCounterexample(List<InductionSearch.Goal> goals)
+      throws InterruptedException {
     for (int size = 1; size <= DEFAULT_SIZE + 1; size++) {
-      for (InductionSearch.Goal goal : InductionSearch.Goal.of(proof, open)) {
+      for (InductionSearch.Goal goal : goals) {
         Optional<ProofCounterexample> found = counterexampleTo(goal, size);
         if (found.isPresent()) {
           return found;

@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.finite;
 
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.solver.SmtSolver;
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -230,17 +231,12 @@ record SmallModelConfig(
     return Optional.ofNullable(proof.module().definitions().get(name));
   }
 
-  String text(String init, String next, List<String> usableConstraints) {
+  /** Returns the text of a configuration with the given sections, such as {@code INIT}. */
+  String text(Map<String, List<String>> sections) {
     SortedMap<String, String> all = new TreeMap<>(replacements);
     all.putAll(overrides);
     return new Configuration(
-            new LinkedHashMap<>(values),
-            all,
-            otherConstants,
-            new TreeMap<>(
-                Map.of(
-                    "INIT", List.of(init), "NEXT", List.of(next), "CONSTRAINT", usableConstraints)),
-            false)
+            new LinkedHashMap<>(values), all, otherConstants, new TreeMap<>(sections), false)
         .text();
   }
 

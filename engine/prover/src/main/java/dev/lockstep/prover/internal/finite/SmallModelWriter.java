@@ -230,10 +230,24 @@ final class SmallModelWriter {
       case PRIME -> x.getFirst() + "'";
       case STEP_OR_STUTTER -> "[" + x.get(0) + "]_(" + x.get(1) + ")";
       case STEP_AND_CHANGE -> "<<" + x.get(0) + ">>_(" + x.get(1) + ")";
-      case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS, MAPPED_FAIRNESS ->
+      case ALWAYS -> "[]" + temporalOperand(operation, x.getFirst());
+      case EVENTUALLY -> "<>" + temporalOperand(operation, x.getFirst());
+      case LEADS_TO -> String.join(" ~> ", x);
+      case WEAK_FAIRNESS -> "WF_(" + x.get(0) + ")(" + x.get(1) + ")";
+      case STRONG_FAIRNESS -> "SF_(" + x.get(0) + ")(" + x.get(1) + ")";
+      case MAPPED_FAIRNESS ->
           throw new TranslationException(
-              operation.place(), "a temporal formula has no value in a step.");
+              operation.place(), "fairness under a refinement mapping needs a name.");
     };
+  }
+
+  /** The parser allows no parentheses in {@code [][A]_v} and {@code <><<A>>_v}. */
+  private static String temporalOperand(Term.Operation operation, String operand) {
+    return operation.operands().getFirst() instanceof Term.Operation inner
+            && TermSyntax.isAction(inner)
+            && !TermSyntax.isTemporal(inner)
+        ? operand.substring(1, operand.length() - 1)
+        : operand;
   }
 
   private String fold(Term.Operation fold, String base, String set) {

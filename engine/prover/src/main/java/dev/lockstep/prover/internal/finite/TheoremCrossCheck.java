@@ -116,6 +116,7 @@ final class TheoremCrossCheck {
               config.replacedDefinitions(),
               runs.visitedStates(),
               found.isEmpty() && errors.isEmpty() && !runs.isTruncated() && !model.isPartial(),
+              /* isOfLiveness= */ false,
               found);
       return new Attempt(Optional.of(check).filter(one -> !one.properties().isEmpty()), errors);
     } catch (SpecException | TranslationException beyondTlc) {

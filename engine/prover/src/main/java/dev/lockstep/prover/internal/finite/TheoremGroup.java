@@ -104,6 +104,16 @@ record TheoremGroup(
         theorems.stream().map(one -> TermSyntax.operand(one.statement().formula(), 1)).toList());
   }
 
+  /** Returns the temporal premises of a theorem that are neither relations nor restrictions. */
+  static List<Term> fairness(Theorem theorem) {
+    return temporalConjuncts(TermSyntax.operand(theorem.statement().formula(), 0)).stream()
+        .filter(
+            one ->
+                TermSyntax.isTemporal(
+                    TermSyntax.is(one, Operator.ALWAYS) ? TermSyntax.operand(one, 0) : one))
+        .toList();
+  }
+
   private static boolean usesHistory(Term formula, Proof proof) {
     List<String> own = TermSyntax.variablesIn(proof.specifications().getFirst().subscript());
     return TermSyntax.mentions(

@@ -7,11 +7,15 @@ import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Specification;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.check.Checker;
+import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
+import dev.lockstep.tlc.internal.settings.CheckOptions;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.FileOverlay;
@@ -20,6 +24,7 @@ import dev.lockstep.tlc.internal.spec.ActionFilter;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.tlc.internal.spec.SpecStep;
 import dev.lockstep.tlc.internal.spec.TemporaryDirectory;
+import dev.lockstep.tlc.internal.spec.TraceStep;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.Operator;
@@ -36,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -52,6 +58,9 @@ import java.util.stream.Stream;
  */
 final class TlcModel implements AutoCloseable {
   private static final String NEXT = "Small_Next";
+  private static final String INFINITE_HISTORY =
+      "this is about a history that ranges over an infinite set. Name that set, and give it a"
+          + " finite value in the configuration.";
   private static final Set<Operator> INFINITE_SETS =
       Set.of(Operator.NAT, Operator.INT, Operator.STRING, Operator.SEQ);
 
@@ -68,6 +77,11 @@ final class TlcModel implements AutoCloseable {
   private final Map<Term, String> names = new HashMap<>();
   private final TemporaryDirectory directory;
   private final Spec spec;
+  private final SmallModelConfig config;
+  private final SmallModelWriter text;
+  private final String init;
+  private final String next;
+  private final List<String> constraints;
   private final StateLimit limit;
   private final Map<String, Term> choices;
   private final Optional<SmtSolver> solver;
@@ -116,20 +130,20 @@ final class TlcModel implements AutoCloseable {
         proof.variables().stream()
             .filter(TermSyntax.variablesIn(parts.getLast().subscript())::contains)
             .toList();
-    SmallModelWriter text = new SmallModelWriter(proof.module());
-    List<String> constraints =
+    this.config = config;
+    this.text = new SmallModelWriter(proof.module());
+    this.constraints =
         config.constraints().stream()
             .filter(
                 name ->
                     config.definition(name).map(Definition::body).stream().allMatch(this::hasValue))
             .toList();
+    this.init = defineInit(text, narrowing, parts);
+    this.next =
+        action.isPresent() ? defineAction(text, action.get()) : defineNext(text, narrowing, parts);
     String configText =
         config.text(
-            defineInit(text, narrowing, parts),
-            action.isPresent()
-                ? defineAction(text, action.get())
-                : defineNext(text, narrowing, parts),
-            constraints);
+            Map.of("INIT", List.of(init), "NEXT", List.of(next), "CONSTRAINT", constraints));
     group
         .claims()
         .forEach(
@@ -170,6 +184,76 @@ final class TlcModel implements AutoCloseable {
   static TlcModel ofAction(SmallModelConfig config, TheoremGroup group, Term action)
       throws SpecException {
     return new TlcModel(config, group, StateLimit.of(config.proof()), Optional.of(action));
+  }
+
+  /** The result of the model checker, with its counterexample in the terms of the proof. */
+  record Search(Conclusion conclusion, Optional<ProofCounterexample> violation) {}
+
+  /**
+   * Model checks temporal formulas for the behaviours that satisfy the group's restrictions and
+   * some fairness. The search ends after about {@code maxStates} generated states.
+   */
+  Search search(List<Term> fairness, List<Claim> claims, long maxStates)
+      throws SpecException, InterruptedException {
+    List<String> start = new ArrayList<>(List.of(init));
+    List<String> step = new ArrayList<>(List.of(next));
+    for (Term restriction : group.restrictions()) {
+      boolean ofSteps = isStepFormula(restriction);
+      step.add("(" + textOf(restriction) + (ofSteps ? ")" : ")'"));
+      if (!ofSteps) {
+        start.add(textOf(restriction));
+      }
+    }
+    start.add(
+        "[][%s]_<<%s>>"
+            .formatted(
+                step.size() == 1 ? next : text.define(String.join(" /\\ ", step)),
+                String.join(", ", proof.module().variables())));
+    fairness.forEach(formula -> start.add(textOf(formula)));
+    List<String> properties =
+        claims.stream().map(one -> text.define(textOf(one.formula()))).toList();
+    String configText =
+        config.text(
+            Map.of(
+                "SPECIFICATION", List.of(text.define(String.join(" /\\ ", start))),
+                "PROPERTY", properties,
+                "CONSTRAINT", constraints));
+    CheckRequest.Builder request =
+        CheckRequest.builder()
+            .options(
+                CheckOptions.deterministic().withFingerprintBytes(1 << 22).withMaxStates(maxStates))
+            .overlay(files)
+            .flags(Flag.UNCHECKED_ASSUMPTIONS);
+    Conclusion found =
+        Checker.search(write(text.moduleText(), config.source(), configText), request.build());
+    if (found.violation().isEmpty()) {
+      return new Search(found, Optional.empty());
+    }
+    int index = properties.indexOf(found.property().orElseThrow());
+    if (index < 0) {
+      throw new TranslationException(group.place(), found.violation().get().detail());
+    }
+    List<ProofCounterexample.State> states = new ArrayList<>();
+    for (TraceStep one : found.trace()) {
+      Map<String, TlaValue> values = new LinkedHashMap<>(one.state());
+      values.keySet().retainAll(variables);
+      states.add(new ProofCounterexample.State(one.action().map(this::display).orElse(""), values));
+    }
+    return new Search(
+        found,
+        Optional.of(
+            new ProofCounterexample(
+                claims.get(index).name(),
+                constants(),
+                states,
+                OptionalInt.of(found.loopsBackTo().orElse(states.size() - 1)))));
+  }
+
+  private String textOf(Term formula) {
+    if (!hasValue(formula)) {
+      throw new TranslationException(formula.place(), INFINITE_HISTORY);
+    }
+    return text.format(formula);
   }
 
   /** Returns the warnings about mistakes in the formulas that have been evaluated so far. */
@@ -506,12 +590,7 @@ final class TlcModel implements AutoCloseable {
     if (name == null) {
       Place place = term.place();
       throw new SpecException(
-          place.module() + ".tla",
-          place.line(),
-          place.column(),
-          "this is about a history that ranges over an infinite set. Name that set, and give it a"
-              + " finite value in the configuration.",
-          null);
+          place.module() + ".tla", place.line(), place.column(), INFINITE_HISTORY, null);
     }
     return name;
   }
@@ -520,14 +599,12 @@ final class TlcModel implements AutoCloseable {
       throws SpecException {
     List<ProofCounterexample.State> states =
         new ArrayList<>(List.of(toCounterexampleState("", first)));
-    steps.forEach(
-        step ->
-            states.add(
-                toCounterexampleState(
-                    new ActionCall(displayName(step.action().name()), step.action().arguments())
-                        .toString(),
-                    step.target())));
+    steps.forEach(step -> states.add(toCounterexampleState(display(step.action()), step.target())));
     return new ProofCounterexample(claim.name(), constants(), states);
+  }
+
+  private String display(ActionCall action) {
+    return new ActionCall(displayName(action.name()), action.arguments()).toString();
   }
 
   /**

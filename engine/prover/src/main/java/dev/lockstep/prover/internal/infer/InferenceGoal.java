@@ -104,8 +104,9 @@ record InferenceGoal(
     try {
       var _ = Proof.of(module.withTheorems(List.of(theorem.withFormula(alone))));
       return TermSyntax.isTemporal(claim)
+          && !TermSyntax.hasLiveness(claim)
           && !TermSyntax.mentions(claim, TermSyntax::isBeyondSearch);
-    } catch (TranslationException liveness) {
+    } catch (TranslationException unsupported) {
       return false;
     }
   }

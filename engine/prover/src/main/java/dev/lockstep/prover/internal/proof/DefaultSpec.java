@@ -195,6 +195,9 @@ public record DefaultSpec(Term formula, String text) {
   private static Optional<Candidate> specOf(ModuleTree.Statement statement, ModuleTree module) {
     try {
       Theorem theorem = Theorem.of(statement);
+      if (!theorem.liveness().isEmpty()) {
+        return Optional.empty();
+      }
       Specification spec = theorem.specifications().getFirst();
       // Histories and named premises are not part of the spec.
       List<Term> conjuncts =
@@ -204,7 +207,7 @@ public record DefaultSpec(Term formula, String text) {
               .flatMap(one -> Specification.temporalConjuncts(one).stream())
               .toList();
       return Optional.of(Candidate.of(spec, conjuncts, module));
-    } catch (TranslationException notAboutSafety) {
+    } catch (TranslationException unsupported) {
       return Optional.empty();
     }
   }

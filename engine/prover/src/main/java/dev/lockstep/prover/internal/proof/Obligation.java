@@ -2,6 +2,7 @@ package dev.lockstep.prover.internal.proof;
 
 import dev.lockstep.prover.internal.smt.Expr;
 import dev.lockstep.prover.internal.smt.SchemaInstance;
+import dev.lockstep.prover.internal.symbolic.EvaluationScope;
 import dev.lockstep.tlc.internal.term.Term.Place;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +14,9 @@ import java.util.stream.Stream;
  *
  * @param subject the name of the invariant or property, or of the formula that must be shown to be
  *     well-defined
- * @param detail for the inductive step of an action, the name of that action. For an obligation
- *     that an expression is well-defined, the condition that this requires. Otherwise empty
+ * @param detail for an obligation about the steps of an action, the name of that action. For an
+ *     obligation that an expression is well-defined, the condition that this requires. Otherwise
+ *     empty
  * @param place the source location of the action, the lemma's conclusion or the expression that the
  *     obligation is about
  * @param isFiniteness whether the goal is that a set is finite, as its cardinality requires
@@ -33,15 +35,28 @@ public record Obligation(
     this(kind, subject, detail, place, hypotheses, goal, false);
   }
 
+  /** Returns the obligation that an expression in the formula {@code subject} is defined. */
+  static Obligation of(EvaluationScope.Requirement defined, String subject, Hypotheses hypotheses) {
+    return new Obligation(
+        Kind.DEFINED,
+        subject,
+        defined.description(),
+        defined.place(),
+        hypotheses,
+        defined.formula(),
+        defined.isFiniteness());
+  }
+
   /**
-   * The kinds of obligation: definedness of an expression, truth in the initial states, a lemma, or
-   * the inductive step for an action.
+   * The kinds of obligation: definedness of an expression, truth in the initial states, a lemma,
+   * the inductive step for an action, or a premise of the rule for liveness.
    */
   public enum Kind {
     DEFINED,
     INITIAL,
     LEMMA,
-    STEP
+    STEP,
+    LIVENESS
   }
 
   /**
@@ -111,6 +126,7 @@ public record Obligation(
       case INITIAL -> subject + " holds initially";
       case LEMMA -> subject + " follows from the premises of its lemma";
       case STEP -> detail + " keeps " + subject;
+      case LIVENESS -> detail.isEmpty() ? subject : detail + " keeps " + subject;
     };
   }
 }

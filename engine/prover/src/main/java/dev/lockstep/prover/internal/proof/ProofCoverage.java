@@ -30,14 +30,6 @@ public final class ProofCoverage {
   /** One conjunct of a claim, with the definitions at its root unfolded. */
   private record Part(Claim.Kind kind, Term formula) {}
 
-  private static final Set<Operator> LIVENESS =
-      Set.of(
-          Operator.EVENTUALLY,
-          Operator.LEADS_TO,
-          Operator.WEAK_FAIRNESS,
-          Operator.STRONG_FAIRNESS,
-          Operator.MAPPED_FAIRNESS);
-
   private final Proof proof;
   private final Specification spec;
 
@@ -66,7 +58,7 @@ public final class ProofCoverage {
               .isPresent();
       ResultCode kind =
           isSafetyProved ? ResultCode.UNPROVED_LIVENESS : ResultCode.UNPROVED_PROPERTY;
-      omission(name, ProofCoverage::partsOfProperty)
+      omission(name, formula -> partsOfProperty(formula).filter(part -> !isProvedFor(part, config)))
           .ifPresent(
               why ->
                   omitted.add(kind.with("The property " + name + " of the configuration " + why)));
@@ -96,12 +88,7 @@ public final class ProofCoverage {
   /** Returns the parts of a property that have no operator of liveness, such as {@code <>}. */
   private static List<Part> safetyParts(Term property) {
     return partsOfProperty(property)
-        .filter(
-            part ->
-                !TermSyntax.mentions(
-                    part.formula(),
-                    term ->
-                        term instanceof Term.Operation one && LIVENESS.contains(one.operator())))
+        .filter(part -> !TermSyntax.hasLiveness(part.formula()))
         .toList();
   }
 
@@ -111,6 +98,7 @@ public final class ProofCoverage {
   public Optional<Diagnostic> onlyInitialClaims() {
     List<Claim> claims = proof.theorems().stream().flatMap(one -> one.claims().stream()).toList();
     if (claims.stream().anyMatch(claim -> claim.kind() != Claim.Kind.INITIALLY)
+        || proof.theorems().stream().anyMatch(one -> !one.liveness().isEmpty())
         || claims.stream().allMatch(claim -> TermSyntax.isConstant(claim.formula()))
         || proof.module().theorems().stream()
             .noneMatch(one -> TermSyntax.isTemporal(one.formula()))) {
@@ -189,11 +177,31 @@ public final class ProofCoverage {
     try {
       Theorem other = Theorem.of(statement);
       return hasProvedSpecs(other)
+          && other.liveness().stream()
+              .allMatch(claim -> provesLiveness(claim.formula(), other.allPremises()))
           && isStated(
               other.claims().stream().flatMap(ProofCoverage::parts).toList(), other::assumesAllOf);
     } catch (TranslationException notProvable) {
       return false;
     }
+  }
+
+  /** Returns whether a part is liveness that is proved for the fairness of the configured spec. */
+  private boolean isProvedFor(Part part, Configuration config) {
+    return config.names("SPECIFICATION").stream()
+        .flatMap(name -> body(name).stream())
+        .anyMatch(
+            configured ->
+                provesLiveness(
+                    part.formula(),
+                    Terms.unfoldedConjuncts(configured).collect(Collectors.toSet())));
+  }
+
+  private boolean provesLiveness(Term property, Set<Term> premises) {
+    return proof.theorems().stream()
+        .filter(theorem -> premises.containsAll(theorem.allPremises()))
+        .flatMap(theorem -> theorem.liveness().stream())
+        .anyMatch(claim -> TermSyntax.unfold(claim.formula()).equals(TermSyntax.unfold(property)));
   }
 
   private boolean isProvedSpec(Term formula) {
@@ -244,12 +252,14 @@ public final class ProofCoverage {
                         && stated.contains(new Part(Claim.Kind.ALWAYS, part.formula()))));
   }
 
-  /** Splits a property into parts. A liveness formula becomes a part that no theorem can match. */
+  /**
+   * Splits a property into parts. A liveness formula becomes a part that no safety claim matches.
+   */
   private static Stream<Part> partsOfProperty(Term property) {
     return Specification.temporalConjuncts(property).stream()
         .flatMap(
             part ->
-                TermSyntax.is(part, Operator.ALWAYS)
+                TermSyntax.is(part, Operator.ALWAYS) && !TermSyntax.hasLiveness(part)
                     ? parts(
                         Specification.isActionProperty(part)
                             ? Claim.Kind.IN_EACH_STEP

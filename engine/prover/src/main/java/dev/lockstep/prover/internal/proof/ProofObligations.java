@@ -7,7 +7,6 @@ import dev.lockstep.prover.internal.proof.Obligation.Hypotheses;
 import dev.lockstep.prover.internal.proof.Obligation.Kind;
 import dev.lockstep.prover.internal.proof.Proof.Invariant;
 import dev.lockstep.prover.internal.smt.Expr;
-import dev.lockstep.prover.internal.smt.SchemaInstance;
 import dev.lockstep.prover.internal.symbolic.EvaluationScope;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.Contracts;
@@ -46,6 +45,8 @@ public final class ProofObligations {
   private final SymbolicConstants unknowns;
   private final Map<Invariant, Expr> formulas = new HashMap<>();
   private final List<Obligation> all = new ArrayList<>();
+  private final LivenessObligations liveness;
+  private List<Obligation> ofLiveness = List.of();
   private final List<String> lemmaGuesses = new ArrayList<>();
   private final List<String> contractSubjects = new ArrayList<>();
 
@@ -64,6 +65,7 @@ public final class ProofObligations {
     // An assertion in an assumption rules out constants, so it is assumed too.
     all.removeIf(one -> one.detail().equals(EvaluationScope.ASSERTION));
     this.system = TransitionSystem.of(proof, constants);
+    this.liveness = new LivenessObligations(proof, system, this::completed);
   }
 
   /**
@@ -81,7 +83,26 @@ public final class ProofObligations {
 
   /** Returns the obligations, except those that simplify to true. */
   public List<Obligation> all() {
+    return Stream.concat(all.stream(), ofLiveness.stream()).toList();
+  }
+
+  /** Returns the obligations that do not belong to a liveness theorem. */
+  public List<Obligation> ofSafety() {
     return List.copyOf(all);
+  }
+
+  /**
+   * Replaces the obligations of the liveness theorems, which use no fairness until this method is
+   * called. This may add {@link #guesses} and {@link #approximations}.
+   *
+   * @param attempts the attempts that find out which fairness conditions help, cheapest first
+   */
+  public void useFairness(List<LivenessObligations.Attempt> attempts) throws InterruptedException {
+    ofLiveness = liveness.derive(attempts);
+  }
+
+  public LivenessObligations liveness() {
+    return liveness;
   }
 
   public TransitionSystem system() {
@@ -130,6 +151,7 @@ public final class ProofObligations {
       }
     }
     proof.sideLemmas().forEach(this::addObligations);
+    collectLiveness();
     for (Contracts.Check check : contracts.checks()) {
       contractSubjects.add(check.subject());
       addRequirements(
@@ -138,14 +160,44 @@ public final class ProofObligations {
           check.requirements());
     }
     all.removeIf(obligation -> obligation.goal().isTrue());
-    List<SchemaInstance> instances = scope.schemaInstances();
+    all.replaceAll(this::completed);
+    return this;
+  }
+
+  private void collectLiveness() {
+    List<Term> earlier = new ArrayList<>();
+    for (Theorem theorem : proof.theorems()) {
+      liveness.add(theorem, earlier, names -> assumedForLiveness(theorem, names));
+    }
+    try {
+      useFairness(List.of());
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("only an attempt can be interrupted", e);
+    }
+  }
+
+  private LivenessObligations.Assumed assumedForLiveness(Theorem theorem, List<String> names) {
+    String subject =
+        names.stream()
+            .filter(name -> proof.module().definitions().containsKey(name + "Uses"))
+            .findFirst()
+            .orElse("");
+    List<Invariant> usable = proof.usableIn(theorem);
+    var _ = primedHints(subject, usable, system.now());
+    return new LivenessObligations.Assumed(
+        hypotheses(assumed(theorem), subject, usable),
+        hints(subject, true).stream()
+            .map(hint -> Terms.apply(Operator.PRIME, hint.formula()))
+            .toList());
+  }
+
+  private Obligation completed(Obligation obligation) {
     Set<Expr> lemmas =
         formulas.entrySet().stream()
             .filter(one -> one.getKey().premises().isPresent())
             .map(Map.Entry::getValue)
             .collect(Collectors.toUnmodifiableSet());
-    all.replaceAll(obligation -> obligation.with(instances).withLemmas(lemmas));
-    return this;
+    return obligation.with(scope.schemaInstances()).withLemmas(lemmas);
   }
 
   /** Adds the obligations of a side lemma. They assume no invariant, not even a type invariant. */
@@ -332,17 +384,7 @@ public final class ProofObligations {
 
   private void addRequirements(
       String subject, Hypotheses hypotheses, List<EvaluationScope.Requirement> requirements) {
-    requirements.forEach(
-        one ->
-            all.add(
-                new Obligation(
-                    Kind.DEFINED,
-                    subject,
-                    one.description(),
-                    one.place(),
-                    hypotheses,
-                    one.formula(),
-                    one.isFiniteness())));
+    requirements.forEach(one -> all.add(Obligation.of(one, subject, hypotheses)));
   }
 
   private Hypotheses hypotheses(Expr assumed, String subject, List<Invariant> usable) {

@@ -36,6 +36,10 @@ final class StatementParts {
     if (temporal ? !TermSyntax.isTemporal(conclusion) : TermSyntax.isAction(premise)) {
       return List.of(formula);
     }
+    // A liveness property keeps its name and its own premises.
+    if (TermSyntax.hasLiveness(conclusion) && Specification.of(premise).isPresent()) {
+      return List.of(formula);
+    }
     Term inner = temporal ? quantifyInside(conclusion) : conclusion;
     if (!isImplications(inner)) {
       return List.of(inner.equals(conclusion) ? formula : implies(premise, inner));

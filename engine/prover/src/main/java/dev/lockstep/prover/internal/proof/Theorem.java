@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.proof;
 
+import dev.lockstep.prover.internal.liveness.LivenessGoal;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Definition;
@@ -8,6 +9,8 @@ import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -18,13 +21,26 @@ import java.util.stream.IntStream;
  * @param conditions the other premises, each either a constant formula or {@code [][A]_v}
  * @param properties the names in the conclusion; a state predicate without {@code []} is marked
  *     "(initially)"
+ * @param claims the conjuncts of the conclusion that are about safety
+ * @param liveness the other conjuncts. As temporal formulas, they are claimed initially
  */
 public record Theorem(
     ModuleTree.Statement statement,
     List<Specification> specifications,
     List<Term> conditions,
     List<String> properties,
-    List<Claim> claims) {
+    List<Claim> claims,
+    List<Claim> liveness) {
+
+  /** Creates a theorem about safety. */
+  public Theorem(
+      ModuleTree.Statement statement,
+      List<Specification> specifications,
+      List<Term> conditions,
+      List<String> properties,
+      List<Claim> claims) {
+    this(statement, specifications, conditions, properties, claims, List.of());
+  }
 
   static Theorem of(ModuleTree.Statement statement) {
     Term formula = statement.formula();
@@ -59,9 +75,13 @@ public record Theorem(
     if (specifications.isEmpty()) {
       throw new TranslationException(
           statement.place(),
-          TermSyntax.mentions(formula, part -> TermSyntax.is(part, Operator.LEADS_TO))
-              ? "this is a theorem about liveness. Leave liveness to lockstep check."
+          TermSyntax.hasLiveness(formula)
+              ? "write a theorem about liveness as Spec => Property."
               : "write a theorem as Spec => []Inv, or as Init /\\ [][Next]_vars => []Inv.");
+    }
+    if (TermSyntax.hasLiveness(TermSyntax.operand(formula, 1))) {
+      // The rule for liveness reads these premises from the statement.
+      conditions.removeIf(TermSyntax::hasLiveness);
     }
     for (Term condition : conditions) {
       if (!Specification.isActionProperty(condition)
@@ -74,19 +94,35 @@ public record Theorem(
     }
     List<String> properties = new ArrayList<>();
     List<Claim> claims = new ArrayList<>();
+    List<Claim> liveness = new ArrayList<>();
     for (Term property : TermSyntax.conjuncts(TermSyntax.operand(formula, 1))) {
       boolean invariant =
           !Claim.isName(property)
+              && !TermSyntax.hasLiveness(property)
               && TermSyntax.is(property, Operator.ALWAYS)
               && !Specification.isActionProperty(property);
       String mark =
           TermSyntax.isTemporal(property) || TermSyntax.isConstant(property) ? "" : " (initially)";
-      (invariant ? TermSyntax.conjuncts(TermSyntax.operand(property, 0)) : List.of(property))
-          .forEach(named -> properties.add(Claim.nameOf(named) + mark));
-      Specification.temporalConjuncts(property)
-          .forEach(part -> claims.addAll(claims(Claim.nameOf(property), part)));
+      String name =
+          TermSyntax.hasLiveness(property) && !Claim.isName(property) && !statement.name().isEmpty()
+              ? statement.name()
+              : Claim.nameOf(property);
+      properties.addAll(
+          invariant
+              ? TermSyntax.conjuncts(TermSyntax.operand(property, 0)).stream()
+                  .map(Claim::nameOf)
+                  .toList()
+              : List.of(name + mark));
+      for (Term part : Specification.temporalConjuncts(property)) {
+        if (TermSyntax.hasLiveness(part)) {
+          LivenessGoal.requireCovered(name, part);
+          liveness.add(new Claim(name, Claim.Kind.INITIALLY, part, false));
+        } else {
+          claims.addAll(claims(name, part));
+        }
+      }
     }
-    return new Theorem(statement, specifications, conditions, properties, claims);
+    return new Theorem(statement, specifications, conditions, properties, claims, liveness);
   }
 
   /** Returns a theorem that only names the spec, for a module that has nothing but lemmas. */
@@ -140,7 +176,7 @@ public record Theorem(
             && IntStream.range(0, specifications.size())
                 .allMatch(i -> specifications.get(i).isSameAs(other.specifications.get(i)));
     return same
-        ? new Theorem(statement, other.specifications, conditions, properties, claims)
+        ? new Theorem(statement, other.specifications, conditions, properties, claims, liveness)
         : this;
   }
 
@@ -153,12 +189,18 @@ public record Theorem(
       throw new TranslationException(
           part.place(),
           name
-              + " contains more than invariants []P, action properties [][A]_v and initial"
-              + " conditions. Leave liveness and fairness to lockstep check.");
+              + " contains more than invariants []P, action properties [][A]_v, initial"
+              + " conditions and liveness. Leave it to lockstep check.");
     }
     return TermSyntax.is(part, Operator.ALWAYS)
         ? Claim.invariants(predicate)
         : List.of(new Claim(name, Claim.Kind.INITIALLY, part, false));
+  }
+
+  /** Returns the conjuncts of all premises, including the spec and its fairness. */
+  public Set<Term> allPremises() {
+    return Terms.unfoldedConjuncts(TermSyntax.operand(statement.formula(), 0))
+        .collect(Collectors.toSet());
   }
 
   /**

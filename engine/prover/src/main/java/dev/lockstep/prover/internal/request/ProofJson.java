@@ -1,8 +1,8 @@
 package dev.lockstep.prover.internal.request;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.internal.ProofSummary;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
@@ -23,7 +23,12 @@ final class ProofJson {
     node.put("module", result.module())
         .put("specification", result.specification())
         .put("seconds", result.elapsed().toMillis() / 1000.0);
-    node.set("theorems", new ObjectMapper().valueToTree(result.theorems()));
+    ArrayNode theorems = node.putArray("theorems");
+    for (ProofSummary.Statement theorem : result.theorems()) {
+      ObjectNode one = theorems.addObject();
+      theorem.properties().forEach(one.putArray("properties")::add);
+      theorem.premises().forEach(one.putArray("premises")::add);
+    }
     result.assumptions().forEach(node.putArray("assumptions")::add);
     result.lemmas().forEach(node.putArray("lemmas")::add);
     result.reachableOnly().forEach(node.putArray("reachableOnly")::add);
@@ -80,7 +85,7 @@ final class ProofJson {
         .put("subject", obligation.subject())
         .put("title", obligation.title())
         .put("place", obligation.place().toString());
-    if (obligation.kind() == Obligation.Kind.STEP) {
+    if (obligation.kind() != Obligation.Kind.DEFINED && !obligation.detail().isEmpty()) {
       node.put("action", obligation.detail());
     }
     open.counterexample().ifPresent(found -> put(node.putObject("counterexample"), found));
@@ -97,5 +102,6 @@ final class ProofJson {
       }
       step.set("state", ValueJson.toJson(state.values()));
     }
+    counterexample.loopsBackTo().ifPresent(index -> node.put("loopsBackTo", index));
   }
 }

@@ -18,8 +18,8 @@ import dev.lockstep.tlc.internal.term.Term;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -37,11 +37,11 @@ public final class ProofServiceProvider implements ProofService {
     if (!Catalog.load().hasProof(files.protocol())) {
       throw new SpecException("", 0, 0, "the catalog has no proof of " + name, null);
     }
-    Proof own = run(name, ProofSource.of(files), settings);
-    Optional<ProofSource> onWire = ProofSource.onWire(files);
-    return onWire.isEmpty()
-        ? own
-        : new Proofs(List.of(own, run(onWire.get().spec().module(), onWire.get(), settings)));
+    List<Proof> all = new ArrayList<>(List.of(run(name, ProofSource.of(files), settings)));
+    for (ProofSource further : ProofSource.further(files)) {
+      all.add(run(further.spec().module(), further, settings));
+    }
+    return all.size() == 1 ? all.getFirst() : new Proofs(List.copyOf(all));
   }
 
   private static Proof run(String name, ProofSource source, Settings settings)

@@ -8,6 +8,7 @@ import dev.lockstep.prover.internal.finite.ModelCheckResult;
 import dev.lockstep.prover.internal.finite.ProofCounterexample;
 import dev.lockstep.prover.internal.infer.InferenceResult;
 import dev.lockstep.prover.internal.infer.InferredLemma;
+import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.run.OmittedTheorem;
 import dev.lockstep.prover.internal.run.ProofFindings;
 import dev.lockstep.tlc.Verdict;
@@ -170,7 +171,7 @@ final class ProofText {
             .map(constant -> constant.getKey() + " = " + constant.getValue())
             .collect(Collectors.joining(", "));
     output.line(
-        "  model checked: "
+        (check.isOfLiveness() ? "  model checked for liveness: " : "  model checked: ")
             + TextFormats.count(check.states(), "state")
             + (check.complete() ? " (complete)" : " (bounded)")
             + (constants.isEmpty() ? "" : " with " + constants)
@@ -183,14 +184,25 @@ final class ProofText {
     output.line("  open: " + open.obligation().title() + " (" + open.obligation().place() + ")");
     open.counterexample()
         .ifPresentOrElse(
-            found -> printStates(found, "in the state"),
+            found -> {
+              if (open.obligation().kind() == Obligation.Kind.LIVENESS
+                  && !found.claim().isEmpty()) {
+                output.line("    " + found.claim());
+              }
+              printStates(found, "in the state");
+            },
             () ->
                 output.line(
                     "    The solver gave up, and the small models gave no counterexample."));
   }
 
   private void advise(List<ProofFindings.Open> open) {
-    if (open.stream().anyMatch(one -> one.counterexample().isPresent())) {
+    if (!open.isEmpty()
+        && open.stream().allMatch(one -> one.obligation().kind() == Obligation.Kind.LIVENESS)) {
+      output.line(
+          "  If no run reaches such a state, add an invariant. Otherwise give another rank, or"
+              + " first prove a property that leads part of the way.");
+    } else if (open.stream().anyMatch(one -> one.counterexample().isPresent())) {
       output.line(
           "  If no run reaches the state before this step, add an invariant that excludes it.");
     } else if (!open.isEmpty()) {
@@ -218,5 +230,16 @@ final class ProofText {
       }
       before = state.values();
     }
+    counterexample
+        .loopsBackTo()
+        .ifPresent(
+            index ->
+                output.line(
+                    index == counterexample.states().size() - 1
+                        ? "    and then it stays in this state for ever"
+                        : "    and then it repeats its last %s for ever"
+                            .formatted(
+                                TextFormats.count(
+                                    counterexample.states().size() - index, "state"))));
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.run;
 
+import dev.lockstep.prover.internal.proof.LivenessObligations;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
@@ -13,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The solver and the settings that are used to prove obligations.
@@ -22,6 +24,28 @@ import java.util.function.Predicate;
  *     obligations that have not been attempted yet are skipped
  */
 public record ObligationRunner(SmtSolver solver, int effort, int seed, int jobs, int maxOpen) {
+
+  /**
+   * Returns the attempts for obligations that may well be false, cheapest first.
+   *
+   * @param known the outcomes of the proved obligations, which the attempts use and add to
+   */
+  List<LivenessObligations.Attempt> briefAttempts(Map<Obligation, ObligationOutcome> known) {
+    AttemptPortfolio portfolio = new AttemptPortfolio(solver, effort, seed);
+    return Stream.of(false, true)
+        .<LivenessObligations.Attempt>map(
+            thorough ->
+                obligation -> {
+                  if (!known.containsKey(obligation)) {
+                    ObligationOutcome outcome = portfolio.proveBriefly(obligation, thorough);
+                    if (outcome.proved()) {
+                      known.put(obligation, outcome);
+                    }
+                  }
+                  return known.containsKey(obligation);
+                })
+        .toList();
+  }
 
   /** Reports outcomes in list order, and attempts only the obligations that are not yet known. */
   void run(

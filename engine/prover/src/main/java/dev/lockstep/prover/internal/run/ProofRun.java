@@ -219,8 +219,14 @@ public final class ProofRun {
             : strengthening.search(plainModel);
     Translated chosen =
         complete.orElseGet(() -> source.invariants().isEmpty() ? plain : strengthening.withTypes());
+    boolean hasLiveness =
+        chosen.proof().theorems().stream().anyMatch(one -> !one.liveness().isEmpty());
+    if (hasLiveness) {
+      listener.onProgress("choosing the fairness conditions that help", 0, 0);
+      chosen.obligations().useFairness(solving.briefAttempts(strengthening.outcomes()));
+    }
     describe(request, chosen, config);
-    SmallModel model = chosen.equals(plain) ? plainModel : smallModel(chosen);
+    SmallModel model = chosen.equals(plain) && !hasLiveness ? plainModel : smallModel(chosen);
     List<Obligation> all = chosen.obligations().all();
     total = all.size();
     all.stream().findFirst().ifPresent(first -> listener.onProgress(first.title(), 0, total));
@@ -238,6 +244,11 @@ public final class ProofRun {
         decide(model, Optional.of(plainModel).filter(any -> request.unusedAssumptions().isEmpty()));
     if (complete.isEmpty() && verdict == Verdict.INCONCLUSIVE) {
       notes.addAll(strengthening.notes());
+    }
+    if (open(outcomes).stream().anyMatch(one -> one.kind() == Obligation.Kind.LIVENESS)) {
+      for (String place : chosen.obligations().liveness().ignoredPremises()) {
+        notes.add("The rule for liveness cannot use the premise at " + place + ".");
+      }
     }
     if (verdict == Verdict.INCONCLUSIVE
         && !refuted.keySet().containsAll(open(outcomes))
@@ -464,8 +475,9 @@ public final class ProofRun {
               "CHECK_DEADLOCK of the configuration is not checked. Use lockstep check for it."));
     }
     // In the catalog, the protocol's models check the spec's own theorems, so a note is enough.
+    // A proof of liveness follows the proof of safety, which has already given that note.
     leftOut.stream()
-        .filter(one -> one.cause() == OmittedTheorem.Cause.EXTENDED)
+        .filter(one -> one.cause() == OmittedTheorem.Cause.EXTENDED && !source.isOfLiveness())
         .map(
             one ->
                 "The theorem at %s is not checked, because it is in an extended module: %s"
@@ -551,7 +563,14 @@ public final class ProofRun {
   private Verdict refute(SmallModel model, Optional<SmallModel> ofClaims)
       throws InterruptedException {
     listener.onProgress("looking for a violating run", 0, 0);
-    violation = ofClaims.isPresent() ? ofClaims.get().violation() : Optional.empty();
+    boolean onlyLiveness =
+        !open(outcomes).isEmpty()
+            && open(outcomes).stream().allMatch(one -> one.kind() == Obligation.Kind.LIVENESS);
+    violation =
+        ofClaims.isPresent() && !onlyLiveness ? ofClaims.get().violation() : Optional.empty();
+    if (ofClaims.isPresent() && violation.isEmpty()) {
+      violation = ofClaims.get().livenessViolation();
+    }
     if (violation.isPresent()) {
       return Verdict.VIOLATED;
     }

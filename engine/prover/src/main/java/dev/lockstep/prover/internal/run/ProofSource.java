@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The input files and settings of a proof.
@@ -69,6 +70,31 @@ public record ProofSource(
     return Optional.of(
         new ProofSource(
             source, Configuration.of(source).replacements(), Optional.of(spec), List.of()));
+  }
+
+  /**
+   * Returns the source of a protocol's proof of liveness, {@code XLivenessProof}, if it has one.
+   */
+  public static Optional<ProofSource> ofLiveness(SpecFiles files) throws IOException {
+    String module = files.protocol().livenessProofModule();
+    return Files.exists(files.directory().resolve(module + ".tla"))
+        ? Optional.of(
+            new ProofSource(
+                specSource(files, module),
+                files.protocol().substitutions(),
+                Optional.of(files.protocol().spec()),
+                List.of()))
+        : Optional.empty();
+  }
+
+  /** Returns the sources of the proofs that a protocol has in addition to its main one. */
+  public static List<ProofSource> further(SpecFiles files) throws IOException, SpecException {
+    return Stream.concat(onWire(files).stream(), ofLiveness(files).stream()).toList();
+  }
+
+  /** Returns whether this is a protocol's proof of liveness. */
+  boolean isOfLiveness() {
+    return protocolSpec.isPresent() && spec.module().endsWith("LivenessProof");
   }
 
   /** Returns whether this is the second proof of a wire spec, which is about another protocol. */

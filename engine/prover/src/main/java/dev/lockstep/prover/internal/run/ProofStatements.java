@@ -47,6 +47,10 @@ public final class ProofStatements {
     if (onWire.isPresent()) {
       theorems.addAll(theoremsOfOtherSpec(onWire.get(), checked));
     }
+    Optional<ProofSource> liveness = ProofSource.ofLiveness(files);
+    if (liveness.isPresent()) {
+      theorems.addAll(livenessTheorems(liveness.get(), assumptions(source, proof), checked));
+    }
     ProofSummary summary =
         new ProofSummary(
             proof.specifications().getFirst().name(),
@@ -77,6 +81,32 @@ public final class ProofStatements {
       }
     }
     return all;
+  }
+
+  /**
+   * Returns the checked liveness properties that a proof concludes. Its assumptions count as
+   * premises, unless they are among those of the proof of safety.
+   */
+  private static List<ProofSummary.Statement> livenessTheorems(
+      ProofSource source, List<String> ofSafety, List<String> checked) throws SpecException {
+    Proof proof = source.parse();
+    List<String> added =
+        assumptions(source, proof).stream().filter(one -> !ofSafety.contains(one)).toList();
+    Map<List<String>, List<String>> byPremises = new LinkedHashMap<>();
+    for (Theorem theorem : proof.theorems()) {
+      List<String> premises = Stream.concat(added.stream(), premises(theorem).stream()).toList();
+      theorem.liveness().stream()
+          .map(Claim::name)
+          .distinct()
+          .filter(checked::contains)
+          .forEach(
+              name -> byPremises.computeIfAbsent(premises, key -> new ArrayList<>()).add(name));
+    }
+    return byPremises.entrySet().stream()
+        .map(
+            entry ->
+                new ProofSummary.Statement(entry.getValue(), entry.getKey(), /* liveness= */ true))
+        .toList();
   }
 
   /** Returns the conclusions of the theorems as they are written. */
@@ -155,6 +185,9 @@ public final class ProofStatements {
   }
 
   private static List<String> premises(Theorem theorem) {
+    if (!theorem.liveness().isEmpty() && !namesAllFairness(theorem)) {
+      return List.of(antecedent(theorem.statement().text()));
+    }
     List<String> names = new ArrayList<>();
     for (Term condition : theorem.conditions()) {
       switch (condition) {
@@ -166,6 +199,18 @@ public final class ProofStatements {
       }
     }
     return names;
+  }
+
+  /** Returns whether all fairness of a theorem is part of the spec that the result names. */
+  private static boolean namesAllFairness(Theorem theorem) {
+    return TermSyntax.conjuncts(TermSyntax.operand(theorem.statement().formula(), 0)).stream()
+        .filter(
+            premise -> TermSyntax.isTemporal(premise) && !theorem.conditions().contains(premise))
+        .allMatch(
+            premise ->
+                premise instanceof Term.Call call
+                    && theorem.specifications().stream()
+                        .anyMatch(spec -> spec.name().equals(call.definition().name())));
   }
 
   /**

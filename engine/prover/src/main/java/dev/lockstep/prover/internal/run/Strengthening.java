@@ -209,7 +209,7 @@ final class Strengthening {
     Set<String> skipped = ConcurrentHashMap.newKeySet();
     proof.proof().sideLemmas().stream().map(SideLemma::subject).forEach(skipped::add);
     List<Obligation> ordered =
-        proof.obligations().all().stream()
+        proof.obligations().ofSafety().stream()
             .sorted(
                 Comparator.comparing((Obligation one) -> !one.title().equals(suspect))
                     .thenComparing(isOfCandidate::test))

@@ -48,6 +48,9 @@ public final class AttemptPortfolio {
           new SolverAttempt(HINTED, TriggerStrategy.STATE, 10, SIZES, 800),
           new SolverAttempt(ALL, TriggerStrategy.SOLVER, 6, AxiomSchemas.Strength.ALL, 600));
 
+  private static final List<SolverAttempt> BRIEF =
+      List.of(new SolverAttempt(HINTED, TriggerStrategy.SOLVER, 4, BASIC, 60));
+
   /** The attempt that includes all hypotheses. */
   static final SolverAttempt LAST = PARTS.getLast();
 
@@ -117,6 +120,25 @@ public final class AttemptPortfolio {
       }
     }
     return new ObligationOutcome(obligation, true, search.proofs);
+  }
+
+  /**
+   * Tries an obligation that may well be false, with only the cheap attempts.
+   *
+   * @param thorough whether to include the cheap attempts that rarely end before their limit
+   */
+  public ObligationOutcome proveBriefly(Obligation obligation, boolean thorough)
+      throws InterruptedException {
+    Search search = new Search(obligation.hypotheses());
+    List<Expr> goals = queries.goals(obligation);
+    boolean proved = true;
+    if (!thorough) {
+      proved = goals.isEmpty() || search.proves(obligation.goal(), BRIEF, 1);
+    }
+    for (int i = 0; thorough && proved && i < goals.size(); i++) {
+      proved = search.proves(goals.get(i), PARTS.subList(1, 6), 1);
+    }
+    return new ObligationOutcome(obligation, proved, search.proofs);
   }
 
   private static boolean applies(SolverAttempt attempt, String script, int round) {

@@ -215,6 +215,10 @@ public final class FairnessAnalysis {
   }
 
   /** Returns whether two terms are equal after unfolding, apart from the names that they bind. */
+  public static boolean areSame(Term a, Term b, ModuleTree module) {
+    return new FairnessAnalysis(module, a).areSame(TermClosure.of(a), TermClosure.of(b));
+  }
+
   private boolean areSame(TermClosure a, TermClosure b) {
     // A definition in a LET may also depend on the parameters around it, so it must be unfolded.
     if (a.term() instanceof Term.Call p
@@ -251,7 +255,9 @@ public final class FairnessAnalysis {
       case Term.Operation p ->
           b instanceof Term.Operation q
               && p.operator() == q.operator()
-              && (p.operator() != Operator.RECURSION || p.equals(q));
+              && ((p.operator() != Operator.RECURSION && p.operator() != Operator.RECURSIVE_CALL)
+                  || p.equals(q));
+      case Term.Local p -> b instanceof Term.Local q && p.parameter().equals(q.parameter());
       case Term.Numeral p -> b instanceof Term.Numeral q && p.value().equals(q.value());
       case Term.Text p -> b instanceof Term.Text q && p.value().equals(q.value());
       case Term.Variable p -> b instanceof Term.Variable q && p.name().equals(q.name());

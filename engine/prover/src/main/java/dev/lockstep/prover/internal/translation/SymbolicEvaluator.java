@@ -339,8 +339,7 @@ public final class SymbolicEvaluator {
       case ALWAYS, EVENTUALLY, LEADS_TO, WEAK_FAIRNESS, STRONG_FAIRNESS, MAPPED_FAIRNESS ->
           throw new TranslationException(
               scope.place(),
-              "only invariants []P, action properties [][A]_v and initial conditions can be proved."
-                  + " Leave liveness and fairness to lockstep check.");
+              "a temporal formula is used where a state predicate or an action is needed.");
       default ->
           StrictOperators.apply(scope, operator, operands.stream().map(this::value).toList());
     };

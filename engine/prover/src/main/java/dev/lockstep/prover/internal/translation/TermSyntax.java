@@ -20,14 +20,15 @@ public final class TermSyntax {
   private static final Set<Operator> PRIMING =
       Set.of(
           Operator.PRIME, Operator.UNCHANGED, Operator.STEP_OR_STUTTER, Operator.STEP_AND_CHANGE);
-  private static final Set<Operator> TEMPORAL =
+  private static final Set<Operator> LIVENESS =
       Set.of(
-          Operator.ALWAYS,
           Operator.EVENTUALLY,
           Operator.LEADS_TO,
           Operator.WEAK_FAIRNESS,
           Operator.STRONG_FAIRNESS,
           Operator.MAPPED_FAIRNESS);
+  private static final Set<Operator> TEMPORAL =
+      Set.copyOf(Stream.concat(Stream.of(Operator.ALWAYS), LIVENESS.stream()).toList());
   private static final Set<Operator> AVOIDED =
       Set.of(
           Operator.ENABLED,
@@ -107,6 +108,11 @@ public final class TermSyntax {
 
   public static boolean isTemporal(Term term) {
     return uses(term, TEMPORAL);
+  }
+
+  /** Returns whether a term has an operator of liveness, such as {@code <>} or {@code WF}. */
+  public static boolean hasLiveness(Term term) {
+    return uses(term, LIVENESS);
   }
 
   /** Returns whether a term refers to the next state. The primes under {@code ENABLED} do not. */
@@ -213,7 +219,8 @@ public final class TermSyntax {
                 && !mentions(term, outer -> binds(outer).contains(local.parameter())));
   }
 
-  static List<Parameter> binds(Term term) {
+  /** Returns the names that the root of a term binds. Those of a call are its parameters. */
+  public static List<Parameter> binds(Term term) {
     return switch (term) {
       case Term.Call call -> call.definition().parameters();
       case Term.Lambda lambda -> lambda.parameters();

@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.finite;
 
 import com.google.common.collect.Sets;
+import dev.lockstep.prover.internal.translation.TermBuilders;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;

@@ -63,6 +63,10 @@ final class TheoremsTest {
   @Tag("ci")
   void unsupported_input_is_rejected_with_its_reason_and_location(
       Row row, @TempDir Path directory) {
+    assertRefused(row, directory);
+  }
+
+  static void assertRefused(Row row, Path directory) {
     List<String> lines = row.module().substring(0, row.module().indexOf('`') + 1).lines().toList();
     Place place = new Place("Small", lines.size(), lines.getLast().length());
 

@@ -7,6 +7,11 @@ import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
+import dev.lockstep.prover.internal.tactic.ObligationOutcome;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,6 +25,7 @@ public final class CatalogProofs {
 
   private static final String LEVEL = System.getProperty("lockstep.level", "quick");
   private static final String EXAMPLE = "two-phase-commit";
+  private static final String LIVENESS_EXAMPLE = "two-phase-commit";
   private static final String EXAMPLE_EXTENSION = "raft-read-index";
 
   /**
@@ -77,6 +83,22 @@ public final class CatalogProofs {
     return all().filter(name -> LEVEL.equals("long") || name.equals(EXAMPLE));
   }
 
+  static boolean hasLivenessProof(String protocol) {
+    try (SpecFiles files = files(protocol)) {
+      return ProofSource.ofLiveness(files).isPresent();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the protocols whose liveness is proved at the current level. */
+  static Stream<String> livenessToProve() {
+    return all()
+        .filter(
+            name -> LEVEL.equals("long") || (LEVEL.equals("ci") && name.equals(LIVENESS_EXAMPLE)))
+        .filter(CatalogProofs::hasLivenessProof);
+  }
+
   static Stream<String> onlyIfLong() {
     return LEVEL.equals("long") ? all() : Stream.empty();
   }
@@ -105,6 +127,20 @@ public final class CatalogProofs {
     return SLOW.contains(name)
         || name.equals("raft")
         || CATALOG.bases(CATALOG.protocol(name)).contains(CATALOG.protocol("raft"));
+  }
+
+  /** Like {@link #firstOpen}, but uses fairness, and tries the obligations of liveness first. */
+  public static Optional<String> firstOpenWithFairness(
+      ProofObligations obligations, SmtSolver solver) throws InterruptedException {
+    Map<Obligation, ObligationOutcome> proved = new IdentityHashMap<>();
+    obligations.useFairness(solving(solver).briefAttempts(proved));
+    AttemptPortfolio portfolio = new AttemptPortfolio(solver, 1, 0);
+    for (Obligation obligation : obligations.all().reversed()) {
+      if (!proved.containsKey(obligation) && !portfolio.prove(obligation).proved()) {
+        return Optional.of(obligation.title());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the title of the first obligation that a portfolio does not prove. */

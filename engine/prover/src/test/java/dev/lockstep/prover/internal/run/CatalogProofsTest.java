@@ -26,12 +26,23 @@ final class CatalogProofsTest {
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#toProve")
   void the_theorems_are_proved(String protocol) throws Exception {
-    try (SpecFiles files = CatalogProofs.files(protocol);
-        SmtSolver solver = SmtSolver.bundled()) {
+    try (SpecFiles files = CatalogProofs.files(protocol)) {
+      assertProved(ProofSource.of(files));
+    }
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#livenessToProve")
+  void liveness_is_proved(String protocol) throws Exception {
+    try (SpecFiles files = CatalogProofs.files(protocol)) {
+      assertProved(ProofSource.ofLiveness(files).orElseThrow());
+    }
+  }
+
+  private static void assertProved(ProofSource source) throws Exception {
+    try (SmtSolver solver = SmtSolver.bundled()) {
       ProofFindings result =
-          new ProofRun(
-                  ProofSource.of(files), CatalogProofs.solving(solver), (what, done, all) -> {})
-              .result();
+          new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {}).result();
 
       assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();
       assertThat(result.disagreement()).isEmpty();

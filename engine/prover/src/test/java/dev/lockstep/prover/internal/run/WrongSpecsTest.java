@@ -15,6 +15,7 @@ import dev.lockstep.mutation.internal.MutationModel;
 import dev.lockstep.mutation.internal.MutationPlan;
 import dev.lockstep.mutation.internal.SpecMutant;
 import dev.lockstep.prover.internal.infer.InferenceRun;
+import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofObligations;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -159,10 +161,82 @@ final class WrongSpecsTest {
     }
   }
 
-  /** Returns the protocol's proof, with replacements that a model's module defines. */
+  static Stream<String> protocolsWithLiveness() {
+    return CatalogProofs.onlyIfLong().filter(CatalogProofs::hasLivenessProof);
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("protocolsWithLiveness")
+  void no_twin_that_breaks_proved_liveness_is_proved(String protocol) throws Exception {
+    Map<String, ProofStatus> statuses = new TreeMap<>();
+    try (SpecFiles files = CatalogProofs.files(protocol)) {
+      ProofSource right = ProofSource.ofLiveness(files).orElseThrow();
+      Set<String> defined = right.module().definitions().keySet();
+      Set<String> proved = provedLiveness(files);
+      Set<Object> tried = new HashSet<>();
+      for (Model twin : models(files, Model.Kind.TWIN)) {
+        if (twin.property().filter(proved::contains).isEmpty()) {
+          continue;
+        }
+        Map<String, String> mistake = new TreeMap<>(mistake(files, twin));
+        if (Collections.disjoint(mistake.keySet(), defined)) {
+          assertThat(isOutsideTheorems(files, twin)).as(twin.name()).isTrue();
+          String spec = files.protocol().specification();
+          String other = Configuration.of(files.model(twin)).names("SPECIFICATION").getFirst();
+          if (other.equals(spec)) {
+            continue; // The twin's constants break a premise.
+          }
+          mistake.put(spec, other);
+        }
+        if (tried.add(mistake)) {
+          statuses.put(twin.name(), attemptLiveness(files, right, twin, mistake));
+        }
+      }
+    }
+    System.out.println(protocol + ", twins of liveness: " + statuses);
+    assertThat(statuses).doesNotContainValue(ProofStatus.PROVED).containsValue(ProofStatus.OPEN);
+  }
+
+  private ProofStatus attemptLiveness(
+      SpecFiles files, ProofSource right, Model twin, Map<String, String> mistake)
+      throws Exception {
+    Callable<ProofStatus> attempt =
+        () -> {
+          try {
+            Proof proof = proofWith(files, right.spec().module(), twin.module(), mistake);
+            ProofObligations obligations =
+                ProofObligations.of(proof, Set.of(), /* useContracts= */ true);
+            return CatalogProofs.firstOpenWithFairness(obligations, SOLVER).isPresent()
+                ? ProofStatus.OPEN
+                : ProofStatus.PROVED;
+          } catch (TranslationException refused) {
+            return ProofStatus.REFUSED;
+          }
+        };
+    try (ProverThreadPool worker = new ProverThreadPool(1)) {
+      return ProverThreadPool.await(worker.start(attempt));
+    }
+  }
+
+  private static Set<String> provedLiveness(SpecFiles files) throws IOException, SpecException {
+    Optional<ProofSource> source = ProofSource.ofLiveness(files);
+    return source.isEmpty()
+        ? Set.of()
+        : source.get().parse().theorems().stream()
+            .flatMap(theorem -> theorem.liveness().stream())
+            .map(Claim::name)
+            .collect(Collectors.toSet());
+  }
+
   private Proof proofWith(SpecFiles files, String modelModule, Map<String, String> mistake)
       throws Exception {
-    String proof = files.protocol().proofModule();
+    return proofWith(files, files.protocol().proofModule(), modelModule, mistake);
+  }
+
+  /** Returns a proof of the protocol, with replacements that a model's module defines. */
+  private Proof proofWith(
+      SpecFiles files, String proof, String modelModule, Map<String, String> mistake)
+      throws Exception {
     // The model's own module may define names that the proof defines too, such as HistorySpec.
     ModuleTree model = ModuleTrees.parse(modelModule, List.of(files.directory()), Map.of());
     String extended =
@@ -327,9 +401,12 @@ final class WrongSpecsTest {
     }
   }
 
-  private static Set<String> proved(SpecFiles files) {
+  /** Returns the properties that the protocol's proofs of safety establish. */
+  private static Set<String> proved(SpecFiles files) throws IOException, SpecException {
+    Set<String> liveness = provedLiveness(files);
     return CatalogProofs.CATALOG.proof(files.protocol()).orElseThrow().theorems().stream()
         .flatMap(theorem -> theorem.properties().stream())
+        .filter(name -> !liveness.contains(name))
         .collect(Collectors.toSet());
   }
 

@@ -39,7 +39,7 @@ final class ProofScope {
     }
     ProofSummary summary = proof.get().summary();
     if (summary.theorems().stream()
-        .filter(theorem -> !isAboutOtherSpec(theorem))
+        .filter(theorem -> !isAboutOtherSpec(theorem) && !theorem.liveness())
         .anyMatch(theorem -> !theorem.premises().isEmpty())) {
       return;
     }

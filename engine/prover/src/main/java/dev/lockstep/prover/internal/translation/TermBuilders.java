@@ -1,6 +1,5 @@
-package dev.lockstep.prover.internal.finite;
+package dev.lockstep.prover.internal.translation;
 
-import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
@@ -11,14 +10,14 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /** Static methods that build terms, mostly as modified copies of other terms. */
-final class TermBuilders {
+public final class TermBuilders {
   private TermBuilders() {}
 
   /**
    * Returns a copy of a term with different subterms, given in the order of {@link
    * TermSyntax#parts}.
    */
-  static Term withParts(Term term, List<Term> parts) {
+  public static Term withParts(Term term, List<Term> parts) {
     int count = parts.size();
     return switch (term) {
       case Term.Operation operation ->
@@ -49,7 +48,7 @@ final class TermBuilders {
    * Returns a copy of a term in which each direct subterm is replaced by {@code change(index,
    * subterm)}.
    */
-  static Term map(Term term, BiFunction<Integer, Term, Term> change) {
+  public static Term map(Term term, BiFunction<Integer, Term, Term> change) {
     List<Term> parts = TermSyntax.parts(term);
     return withParts(
         term,
@@ -57,18 +56,18 @@ final class TermBuilders {
   }
 
   /** Returns a call with the same arguments, of a copy of the definition that has another body. */
-  static Term withBody(Term.Call call, Term body) {
+  public static Term withBody(Term.Call call, Term body) {
     Definition old = call.definition();
     return new Term.Call(
         new Definition(old.name(), old.parameters(), body), call.arguments(), call.place());
   }
 
-  static Term operation(Operator operator, Term... operands) {
+  public static Term operation(Operator operator, Term... operands) {
     return new Term.Operation(operator, List.of(operands), operands[0].place());
   }
 
   /** Returns the term for a constant of the module. */
-  static Term constant(String name) {
+  public static Term constant(String name) {
     return new Term.Constant(name, new Place(name, 1, 1));
   }
 }

@@ -1,0 +1,108 @@
+package dev.lockstep.cli.internal.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.CommandRun;
+import dev.lockstep.cli.internal.error.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ProveLivenessTest {
+  private static final String COUNTER =
+      """
+      ---- MODULE My ----
+      EXTENDS Naturals
+      CONSTANT N
+      ASSUME N \\in Nat
+      VARIABLE x
+      Up == x < N /\\ x' = x + 1
+      Safe == x = 0 /\\ [][Up]_x
+      Spec == Safe /\\ WF_x(Up)
+      TypeOK == x \\in 0..N
+      Ends == <>(x = N)
+      """;
+  private static final String RANK = "EndsRank == N - x\n";
+
+  @TempDir Path folder;
+
+  private CommandRun prove(String body, String... options) throws IOException {
+    Path file = Files.writeString(folder.resolve("My.tla"), COUNTER + body + "\n====\n");
+    return CommandRun.of(
+        List.of("prove", "--spec", file.toString(), "--effort", "1", "-j", "1"), options);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_theorem_is_model_checked_and_covers_the_property_of_the_configuration()
+      throws IOException {
+    Files.writeString(folder.resolve("My.cfg"), "SPECIFICATION Spec PROPERTY Ends CONSTANT N = 4");
+
+    prove(RANK + "THEOREM Spec => []TypeOK /\\ Ends", "--strict")
+        .assertSucceeded()
+        .containsSubsequence(
+            "theorem: TypeOK, Ends",
+            "model checked: 5 states",
+            "for liveness: 5 states (complete)");
+  }
+
+  @Test
+  @Tag("long")
+  void fairness_that_the_named_spec_lacks_is_shown_as_a_premise() throws IOException {
+    Files.writeString(folder.resolve("My.cfg"), "SPECIFICATION Safe PROPERTY Ends CONSTANT N = 4");
+
+    assertThat(prove(RANK + "THEOREM Safe => []TypeOK\nTHEOREM Spec => Ends").out())
+        .containsSubsequence("spec: Safe", "theorem: Ends (if Spec)", "[unproved-liveness]");
+  }
+
+  @Test
+  @Tag("long")
+  void a_fair_step_that_lowers_no_rank_is_shown() throws IOException {
+    CommandRun run = prove("EndsRank == N\nTHEOREM Spec => []TypeOK /\\ Ends");
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out())
+        .containsSubsequence(
+            "open: some fair action brings progress to Ends",
+            "This fair step does not lower the rank.",
+            "x = 0",
+            "after Up",
+            "x = 1");
+  }
+
+  @Test
+  @Tag("long")
+  void a_step_that_raises_the_rank_is_shown() throws IOException {
+    assertThat(prove("EndsRank == x\nTHEOREM Spec => []TypeOK /\\ Ends").out())
+        .containsSubsequence("open: Up keeps EndsRank from growing", "x = 0", "after Up", "x = 1");
+  }
+
+  @Test
+  @Tag("long")
+  void a_state_in_which_nothing_fair_is_enabled_is_shown() throws IOException {
+    String rank = "EndsRank == IF x < N THEN N - x ELSE 0\n";
+
+    assertThat(prove(rank + "THEOREM Spec => [](x \\in Nat) /\\ Ends").out())
+        .containsSubsequence("not proved", "Nothing fair is enabled in this state.", "/\\ x = ");
+  }
+
+  @Test
+  @Tag("long")
+  void a_false_theorem_is_violated_by_an_infinite_behaviour() throws IOException {
+    CommandRun run = prove(RANK + "THEOREM Safe => []TypeOK /\\ Ends");
+
+    assertThat(run.out())
+        .containsSubsequence("violated", "this run breaks Ends", "stays in this state for ever");
+  }
+
+  @Test
+  @Tag("long")
+  void a_premise_that_the_rule_cannot_use_is_named() throws IOException {
+    assertThat(prove(RANK + "THEOREM Safe /\\ (WF_x(Up) \\/ SF_x(Up)) => []TypeOK /\\ Ends").out())
+        .containsSubsequence("not proved", "cannot use the premise at My.tla:12:");
+  }
+}

@@ -1,0 +1,76 @@
+package dev.lockstep.prover.internal.finite;
+
+import dev.lockstep.prover.internal.proof.Claim;
+import dev.lockstep.prover.internal.proof.Proof;
+import dev.lockstep.prover.internal.proof.Theorem;
+import dev.lockstep.prover.internal.symbolic.TranslationException;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.result.Conclusion;
+import dev.lockstep.tlc.internal.term.Term;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Model checks the liveness theorems that have the same premises. It gives the model checker the
+ * formulas as they are written, so it shares no code with the rule that proves them.
+ *
+ * @param fairness the temporal premises that are neither {@code []P} nor {@code [][A]_v}
+ */
+record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claims) {
+  private static final long MAX_STATES = 200_000;
+
+  static List<LivenessSearch> of(Proof proof) {
+    return proof.theorems().stream()
+        .filter(theorem -> !theorem.liveness().isEmpty())
+        .collect(
+            Collectors.groupingBy(Theorem::allPremises, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(
+            theorems ->
+                new LivenessSearch(
+                    TheoremGroup.of(proof, theorems).withClaims(List.of()),
+                    TheoremGroup.fairness(theorems.getFirst()),
+                    theorems.stream().flatMap(one -> one.liveness().stream()).toList()))
+        .toList();
+  }
+
+  List<String> names() {
+    return claims.stream().map(Claim::name).distinct().toList();
+  }
+
+  /**
+   * Searches a model for a fair behaviour that violates a claim. The result is empty if the
+   * constants do not satisfy the premises.
+   *
+   * @throws SpecException if the model checker cannot evaluate the spec or a claim
+   */
+  Optional<ModelCheckResult> run(SmallModelConfig config)
+      throws SpecException, InterruptedException {
+    try (TlcModel model = new TlcModel(config, group)) {
+      if (!model.meetsPremises()) {
+        return Optional.empty();
+      }
+      TlcModel.Search search = model.search(fairness, claims, MAX_STATES);
+      Conclusion found = search.conclusion();
+      return Optional.of(
+          new ModelCheckResult(
+              names(),
+              model.constants(),
+              config.replacedDefinitions(),
+              (int) found.counts().distinct(),
+              found.verdict() == Verdict.HOLDS
+                  && !model.isPartial()
+                  && config.constraints().isEmpty(),
+              /* isOfLiveness= */ true,
+              search.violation()));
+    } catch (TranslationException beyondTlc) {
+      Term.Place place = beyondTlc.place();
+      throw new SpecException(
+          place.module() + ".tla", place.line(), place.column(), beyondTlc.problem(), beyondTlc);
+    }
+  }
+}
