@@ -8,9 +8,12 @@ import dev.lockstep.calls.internal.Outcome;
 import dev.lockstep.race.internal.ScenarioTask.Output;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class ScenarioTest {
@@ -72,6 +75,27 @@ class ScenarioTest {
             "          | Increment      | Get: 0        |",
             "          | Close: refused |               |",
             "          |                | Take: blocked |");
+  }
+
+  @Test
+  void no_call_of_a_shrunk_scenario_can_be_removed() {
+    List<Scenario> failed = new ArrayList<>();
+    // Open is needed only as long as Close is there, so a single pass would keep it.
+    Function<Scenario, Optional<Scenario>> attempt =
+        scenario -> {
+          String text = scenario.toJava();
+          boolean fails =
+              scenario.threads().size() == 2
+                  && text.contains("Put")
+                  && text.contains("Take")
+                  && (text.contains("Open") || !text.contains("Close"));
+          return Optional.of(scenario).filter(same -> fails && failed.add(same));
+        };
+    Scenario first = Scenario.parse(List.of("Open", "Put || Take", "Size; Size; Close"), Set.of());
+
+    new ScenarioShrinker(first, attempt, () -> false).shrink();
+
+    assertThat(failed.getLast().toJava()).isEqualTo("\"Put || Take\"");
   }
 
   private static ActionCall call(String name) {
