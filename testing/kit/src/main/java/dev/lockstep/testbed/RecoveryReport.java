@@ -51,10 +51,12 @@ record RecoveryReport(String text, List<String> origins, long nanos) implements 
    * @param healNanos the time at which the faults have ended
    */
   static RecoveryReport ofFailure(HostRun run, String failure, List<String> late, long healNanos) {
+    // A process that has exited just after the faults, and not again, explains nothing.
+    long recentNanos = (healNanos + Simulation.nowNanos()) / 2;
     List<Suspect> suspects = new ArrayList<>();
     for (String node : run.nodes()) {
       // A node that keeps exiting may be the cause even if it has no clients.
-      Optional<SimulatedProcess> exited = run.machine(node).exitedSince(healNanos);
+      Optional<SimulatedProcess> exited = run.machine(node).exitedSince(recentNanos);
       exited
           .flatMap(process -> process.lastUncaught().or(process::lastLogged))
           .map(thrown -> new Suspect(node, Evidence.EXITED, thrown))
