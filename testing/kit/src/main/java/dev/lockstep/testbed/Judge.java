@@ -113,6 +113,9 @@ final class Judge implements AutoCloseable {
 
   private static final int CHECKER_THREADS = 2;
 
+  /** The number of calls at the end of the longest order that the explanation lists. */
+  private static final int SHOWN_ORDER = 8;
+
   private final Settings settings;
   private final Mapping mapping;
   private final Optional<RunSpecs> specs;
@@ -388,7 +391,8 @@ final class Judge implements AutoCloseable {
     return Stream.of(
             Stream.of(failure.stuck()),
             ObservedWrite.of(failure.stuck(), failure.around()).stream(),
-            failure.window().stream())
+            failure.window().stream(),
+            failure.order().reversed().stream().limit(SHOWN_ORDER))
         .flatMap(calls -> calls)
         .flatMap(call -> Stream.of(call.returnedLine(), call.invokedLine()))
         .filter(line -> line > 0)

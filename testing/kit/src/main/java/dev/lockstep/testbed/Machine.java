@@ -107,8 +107,9 @@ final class Machine {
     List<String> paths = new ArrayList<>();
     for (String entry : entries) {
       Path path = Path.of(entry).toAbsolutePath().normalize();
-      boolean isWildcard = path.endsWith("*") && Files.isDirectory(path.getParent());
-      try (Stream<Path> files = isWildcard ? Files.list(path.getParent()) : Stream.of(path)) {
+      Path folder = Objects.requireNonNullElse(path.getParent(), path);
+      boolean isWildcard = path.endsWith("*") && Files.isDirectory(folder);
+      try (Stream<Path> files = isWildcard ? Files.list(folder) : Stream.of(path)) {
         List<String> found =
             files
                 .filter(Files::exists)
@@ -205,7 +206,11 @@ final class Machine {
     run.logs.onLifecycle(host.name(), "started");
     run.exceptions.noteStart(host.name());
     process = host.start(command);
-    process.group().setClockOrigin(origins.nextLong(MAX_ORIGIN_NANOS));
+    DiskModel model = DiskModel.named(run.options.diskModel);
+    // A saved schedule that names no model replays exactly only if all origins are zero.
+    if (model != model.ofFirstRelease()) {
+      process.group().setClockOrigin(origins.nextLong(MAX_ORIGIN_NANOS));
+    }
   }
 
   void setClockOffset(long millis) {

@@ -159,12 +159,14 @@ final class DeploymentFaultsTest {
     TestBedResult result =
         bed(1, host -> host.main(LineStore.class))
             .schedule(
-                "slow-disk n1 2000\n"
-                    + "sleep 9000\n"
-                    + "repair-disk n1\n"
-                    + "sleep 9000\n"
-                    + "fail-sync n1\n"
-                    + "sleep 9000")
+                """
+                slow-disk n1 2000
+                sleep 9000
+                repair-disk n1
+                sleep 9000
+                fail-sync n1
+                sleep 9000
+                """)
             .run();
 
     assertThat(timeline(result))
