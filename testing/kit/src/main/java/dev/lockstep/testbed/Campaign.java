@@ -457,7 +457,7 @@ final class Campaign {
     warnings
         .values()
         .forEach(warning -> text.append("warning: in another run, " + warning.tagged() + "\n"));
-    text.append(runs > 1 ? symptoms.table() : "");
+    text.append(plan.isSurvey() || symptoms.hasKnown() ? symptoms.table() : "");
     if (!nativeCode.isEmpty()) {
       text.append("native code, which is not simulated: " + String.join(", ", nativeCode) + "\n");
       text.append("  It uses the real machine's files, and cannot open those of Host.path.\n");

@@ -61,6 +61,10 @@ final class Symptoms {
         : report.origins().stream().map(origin -> "recovery:" + origin).toList();
   }
 
+  boolean hasKnown() {
+    return !known.isEmpty();
+  }
+
   /** Returns whether a run is violated, and the user knows each of its symptoms. */
   boolean isKnown(CheckedRun run) {
     return !run.symptoms().isEmpty() && run.symptoms().stream().allMatch(this::isKnown);
