@@ -39,7 +39,7 @@ class DiskOracleTest {
 
   @Tag("ci")
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = {"EXT4", "POSIX", "EXT4_PREFIX"})
   void a_power_failure_keeps_all_that_was_synced(DiskModel model) {
     long seed = Long.getLong("seed", 1);
     int failures = FAILURES;

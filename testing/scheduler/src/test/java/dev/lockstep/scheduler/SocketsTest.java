@@ -142,6 +142,7 @@ class SocketsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"no lingering", "unread input", "late input"})
+  @SuppressWarnings("try") // The moment of the closing is the subject.
   void a_reset_drops_the_bytes_that_have_not_been_sent(String cause) throws Throwable {
     assertBothSee(
         "[SocketException: Connection reset, true, true]",

@@ -159,9 +159,11 @@ final class Journal {
 
   /** Stores a directory, or a range of a file, as it was after the given change. */
   void sync(Node node, long from, long to, boolean isDataOnly, long last) {
-    if (model == DiskModel.EXT4 && node instanceof RegularFile file
-        ? needsCommit(file, isDataOnly)
-        : model.hasJournal()) {
+    boolean commits = model.hasJournal();
+    if (model == DiskModel.EXT4 && node instanceof RegularFile file) {
+      commits = needsCommit(file, isDataOnly);
+    }
+    if (commits) {
       commit(last);
     }
     if (node instanceof RegularFile file) {
