@@ -18,7 +18,7 @@ import org.objectweb.asm.Opcodes;
 /**
  * Patches TLC while its classes are loaded. Each patch has hook methods, and names the methods of
  * TLC that must call these hooks. This class inserts the calls into TLC's methods. The page
- * docs/reference/tlc-patches.md lists the faults that the patches correct.
+ * docs/dev/tlc-patches.md lists the faults that the patches correct.
  */
 public final class Patches {
 

@@ -62,9 +62,7 @@ final class PatchesTest {
             .filter(method -> method.isAnnotationPresent(TlcFaultsTest.Patch.class))
             .map(method -> method.getAnnotation(TlcFaultsTest.Patch.class).value())
             .toList();
-    String page =
-        Files.readString(Path.of("../../docs/reference/tlc-patches.md"))
-            + Files.readString(Path.of("../../docs/dev/tlc-extensions.md"));
+    String page = Files.readString(Path.of("../../docs/dev/tlc-patches.md"));
 
     assertThat(tested).hasSameElementsAs(Patches.NAMES);
     assertThat(Patches.NAMES).allMatch(name -> page.contains("| `" + name + "` |"));
