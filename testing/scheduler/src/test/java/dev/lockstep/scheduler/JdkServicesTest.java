@@ -1,5 +1,6 @@
 package dev.lockstep.scheduler;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -216,6 +217,12 @@ class JdkServicesTest {
     boolean wasVerbose = memory.isVerbose();
     memory.setVerbose(true);
     return seen + " " + wasVerbose + memory.isVerbose() + memory.getHeapMemoryUsage();
+  }
+
+  @Test
+  void the_hosts_file_names_the_simulated_hosts() {
+    assertThat(Scenarios.simulated(1, _ -> Files.readString(Path.of("/etc/hosts"))))
+        .isEqualTo("127.0.0.1 localhost\n127.0.0.11 n1\n");
   }
 
   @Test

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The disk of one host, with its faults. Only simulated threads may use it, except to close it. */
 public final class Disk {
+  /** The real file beside the hosts' real folders that all of them see as {@code /etc/hosts}. */
+  public static final String HOSTS_FILE = "hosts.txt";
+
   private static final long MIN_SYNC_NANOS = 200_000;
   private static final long MAX_SYNC_NANOS = 4_000_000;
   private static final long MAX_SLOW_SYNC_NANOS = 100_000_000;

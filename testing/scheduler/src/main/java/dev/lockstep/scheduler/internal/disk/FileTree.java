@@ -95,6 +95,9 @@ final class FileTree {
       parent = node;
       node = node == null ? null : node.entries.get(name.toString());
     }
+    if (node == null && path.toString().equals("/etc/hosts")) {
+      return new Place(path, realFolder.resolveSibling(Disk.HOSTS_FILE), true, null, null);
+    }
     if (node == null && isVisible(path) && Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       return new Place(path, path, true, null, null);
     }

@@ -1,5 +1,8 @@
 package dev.lockstep.scheduler.internal.host;
 
+import java.nio.file.Files;
+import dev.lockstep.scheduler.internal.runtime.Hooks;
+import dev.lockstep.scheduler.internal.disk.Disk;
 import dev.lockstep.scheduler.internal.network.Network;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +62,20 @@ public final class Hosts {
     }
     var host = new Host(this, name, hosts.size() + 1, folder);
     hosts.add(host);
+    writeHostsFile();
     return host;
+  }
+
+  /** Lists the names for resolvers that do not use the JDK's, such as Netty's. */
+  private void writeHostsFile() throws IOException {
+    var text = new StringBuilder("127.0.0.1 localhost\n");
+    hosts.forEach(host -> text.append(host.address().getHostAddress() + " " + host.name() + "\n"));
+    Hooks.leave();
+    try {
+      Files.writeString(folder.resolve(Disk.HOSTS_FILE), text);
+    } finally {
+      Hooks.reenter();
+    }
   }
 
   /** Returns the hosts in the order in which they were added. */

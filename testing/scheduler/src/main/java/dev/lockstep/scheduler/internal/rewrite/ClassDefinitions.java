@@ -1,5 +1,11 @@
 package dev.lockstep.scheduler.internal.rewrite;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashSet;
+import java.util.Set;
+import org.objectweb.asm.tree.ClassNode;
+import dev.lockstep.scheduler.internal.bytecode.Bytecode;
+import dev.lockstep.scheduler.internal.jdk.JvmFlags;
 import dev.lockstep.scheduler.internal.runtime.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +33,13 @@ final class ClassDefinitions {
   private final ClassHierarchy hierarchy;
   private final StaticReset staticReset;
   private final Map<Key, Optional<Definition>> definitions = new HashMap<>();
+
+  /** The names of the classes that a process has asked for, and that do not exist. */
+  final Set<String> missing = new HashSet<>();
+
+  /** The results of searches for resources, which each process of a host would repeat. */
+  final Map<String, List<URL>> resources = new ConcurrentHashMap<>();
+
   private final Map<String, Attributes> manifests = new HashMap<>();
   private final Map<String, Boolean> havePoints = new HashMap<>();
 
@@ -51,9 +64,9 @@ final class ClassDefinitions {
     var key = new Key(name, variant);
     Optional<Definition> found = definitions.get(key);
     if (found == null) {
-      // Both variants must have the same sites.
+      // A search among schedules needs the same sites in both variants. Hosts save one pass.
       found =
-          variant.resettable()
+          variant.resettable() && !JvmFlags.SIMULATES_HOSTS
               ? get(name, new Variant(variant.fineGrained(), variant.staleReads(), false))
                   .map(plain -> hasPoints(name) ? makeResettable(plain) : plain)
               : read(name, variant);
@@ -63,7 +76,9 @@ final class ClassDefinitions {
   }
 
   private Definition makeResettable(Definition plain) {
-    return new Definition(staticReset.rewrite(plain.bytes()), plain.domain(), plain.manifest());
+    ClassNode type = Bytecode.read(plain.bytes());
+    staticReset.rewrite(type);
+    return new Definition(Bytecode.write(type), plain.domain(), plain.manifest());
   }
 
   boolean hasPoints(String name) {
@@ -104,7 +119,7 @@ final class ClassDefinitions {
         boolean points = ClassPolicy.hasPoints(name, location);
         bytes =
             ProgramRewriter.rewrite(
-                bytes, hierarchy, points, variant.fineGrained(), variant.staleReads());
+                bytes, hierarchy, points, variant.fineGrained(), variant.staleReads(), points && variant.resettable() ? staticReset::rewrite : _ -> {});
       }
       var source = new CodeSource(URI.create(location).toURL(), (CodeSigner[]) null);
       var domain = new ProtectionDomain(source, null);

@@ -1,5 +1,8 @@
 package dev.lockstep.scheduler.internal.rewrite;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import java.util.Map;
 import dev.lockstep.scheduler.internal.jdk.JdkAccess;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ClassPath {
   private final Set<String> jdkPackages = new HashSet<>();
   private final URLClassLoader entries;
+  private final Map<String, Optional<URL>> found = new ConcurrentHashMap<>();
 
   /** The entries that come before those of the JVM. */
   final URLClassLoader own;
@@ -50,6 +54,10 @@ final class ClassPath {
 
   /** Returns the file with a name such as {@code java/lang/Object.class}, or null. */
   @Nullable URL find(String file) {
+    return found.computeIfAbsent(file, _ -> Optional.ofNullable(search(file))).orElse(null);
+  }
+
+  private @Nullable URL search(String file) {
     String folder = file.substring(0, Math.max(0, file.lastIndexOf('/')));
     return jdkPackages.contains(folder.replace('/', '.'))
         ? ClassPath.class.getClassLoader().getResource(file)

@@ -1,5 +1,7 @@
 package dev.lockstep.scheduler.internal.rewrite;
 
+import java.util.HashMap;
+import java.util.Map;
 import static dev.lockstep.scheduler.internal.bytecode.Bytecode.list;
 
 import dev.lockstep.scheduler.internal.bytecode.Bytecode;
@@ -33,6 +35,7 @@ final class StaticReset {
 
   private final ClassHierarchy hierarchy;
   private final Predicate<String> isRewritten;
+  private final Map<String, Boolean> areReset = new HashMap<>();
 
   /** The predicate tells whether a class is one of those that this object rewrites. */
   StaticReset(ClassHierarchy hierarchy, Predicate<String> isRewritten) {
@@ -40,8 +43,7 @@ final class StaticReset {
     this.isRewritten = isRewritten;
   }
 
-  byte[] rewrite(byte[] bytes) {
-    ClassNode type = Bytecode.read(bytes);
+  void rewrite(ClassNode type) {
     boolean isReset = isReset(type.name);
     for (MethodNode method : type.methods) {
       boolean initializes = isStatic(method.access) || method.name.equals("<init>");
@@ -55,7 +57,6 @@ final class StaticReset {
     if (isReset) {
       moveInitializer(type);
     }
-    return Bytecode.write(type);
   }
 
   private void announceUse(InsnList code, AbstractInsnNode at, String initialized) {
@@ -79,8 +80,9 @@ final class StaticReset {
         code.remove(at);
       }
     } else if (at instanceof MethodInsnNode call
-        && (call.owner + "." + call.name + call.desc)
-            .equals("java/lang/Class.forName(Ljava/lang/String;)Ljava/lang/Class;")) {
+        && call.name.equals("forName")
+        && call.owner.equals("java/lang/Class")
+        && call.desc.equals("(Ljava/lang/String;)Ljava/lang/Class;")) {
       code.insert(at, list(new InsnNode(Opcodes.DUP), hook("use", "Ljava/lang/Class;")));
     } else if (JvmFlags.SIMULATES_HOSTS) {
       announceExactly(code, at);
@@ -168,10 +170,16 @@ final class StaticReset {
   }
 
   private boolean isReset(String name) {
-    ClassNode type = hierarchy.header(name);
-    if (!isRewritten.test(name)) {
-      return false;
+    Boolean isReset = areReset.get(name);
+    if (isReset == null) {
+      isReset = isRewritten.test(name) && needsReset(name);
+      areReset.put(name, isReset);
     }
+    return isReset;
+  }
+
+  private boolean needsReset(String name) {
+    ClassNode type = hierarchy.header(name);
     if (isInterface(type)) {
       // Only since Java 8 can an interface have static methods.
       List<FieldNode> variables = type.fields.stream().filter(StaticReset::isVariable).toList();

@@ -26,6 +26,7 @@ public final class StaticState {
   private final ClassLoader loader;
   private final List<Entry> used = new ArrayList<>();
   private @Nullable Entry[] entries = new Entry[0];
+  private boolean[] initialized = new boolean[0];
 
   /** A class loader whose classes can be initialised again. */
   public interface Owner {
@@ -37,7 +38,6 @@ public final class StaticState {
 
   private static final class Entry {
     final String name;
-    boolean initialized;
 
     /** The error that the next use throws, if the initialiser has failed. */
     @Nullable Error failure;
@@ -71,13 +71,13 @@ public final class StaticState {
   public static void reset(ClassLoader classes) {
     StaticState state = Objects.requireNonNull(((Owner) classes).staticState());
     for (Entry entry : state.used) {
-      entry.initialized = false;
       entry.failure = null;
       if (entry.type != null && entry.type.isEnum()) {
         JdkAccess.forgetEnumConstants(entry.type);
       }
     }
     state.used.clear();
+    Arrays.fill(state.initialized, false);
   }
 
   private Entry entry(int number) {
@@ -88,6 +88,7 @@ public final class StaticState {
   private Entry addEntry(int number) {
     if (number >= entries.length) {
       entries = Arrays.copyOf(entries, 2 * NAMES.size());
+      initialized = Arrays.copyOf(initialized, entries.length);
     }
     var entry = new Entry(NAMES.get(number));
     entries[number] = entry;
@@ -105,8 +106,9 @@ public final class StaticState {
   // Rewritten code calls these methods wherever the JVM would initialise a class.
 
   public void use(int number) {
-    Entry entry = number < entries.length ? entries[number] : null;
-    if (entry == null || !entry.initialized) {
+    // This method is small enough for the JVM's simple compiler to inline it.
+    boolean[] flags = initialized;
+    if (number >= flags.length || !flags[number]) {
       initializeOrThrow(number);
     }
   }
@@ -135,10 +137,10 @@ public final class StaticState {
   /** Takes the place of the real initialiser. It must not throw, or the class is lost for good. */
   public void initialize(int number) {
     Entry entry = entry(number);
-    if (entry.initialized || entry.failure != null) {
+    if (initialized[number] || entry.failure != null) {
       return;
     }
-    entry.initialized = true;
+    initialized[number] = true;
     used.add(entry);
     Hooks.beginInitializer(StaticState.class);
     try {
@@ -150,7 +152,7 @@ public final class StaticState {
       use(entry.type.getSuperclass());
       initializer.invokeExact();
     } catch (Throwable e) {
-      entry.initialized = false;
+      initialized[number] = false;
       entry.failure = e instanceof Error error ? error : new ExceptionInInitializerError(e);
     } finally {
       Hooks.endInitializer();
