@@ -1447,6 +1447,14 @@ Run `mvn -q -N verify -Dformat`.</fail>
         <module>command/spark</module>
       </modules>
     </profile>
+    <!-- These examples download Spring Boot and other large libraries, so only .ci/long builds them. -->
+    <profile>
+      <id>frameworks</id>
+      <modules>
+        <module>examples/spring-boot</module>
+        <module>examples/network-libraries</module>
+      </modules>
+    </profile>
     <profile>
       <id>format</id>
       <activation>

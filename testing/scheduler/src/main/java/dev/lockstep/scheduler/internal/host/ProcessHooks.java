@@ -302,7 +302,7 @@ public final class ProcessHooks {
   public static Runnable register(Object watched, Runnable action) {
     if (!Hooks.isSimulated()
         || (isInJdk(action.getClass())
-            && !action.getClass().getName().matches("java\\.util\\.(Timer|concurrent).*"))) {
+            && !action.getClass().getName().startsWith("java.util.Timer") && !action.getClass().getName().startsWith("java.util.concurrent"))) {
       return action;
     }
     // The scheduler keeps the target of a weak reference until the end of the run.

@@ -80,6 +80,9 @@ final class ChildCommand {
     if (forHosts) {
       // Each process has its own code, so the optimising compiler costs more than it gains.
       options.addAll(List.of("-XX:TieredStopAtLevel=1", "-Xms384m"));
+      // Most objects that survive one collection live as long as their run.
+      options.addAll(
+          List.of("-XX:NewRatio=1", "-XX:MaxTenuringThreshold=1", "-XX:+UseTransparentHugePages"));
     }
     ownOptions.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
     if (forHosts) {
