@@ -20,7 +20,8 @@ final class FileKeys implements Keys {
   @Override
   public synchronized String exchange(String key, String value) throws IOException {
     Path file = Path.of("key-" + key);
-    List<String> values = new ArrayList<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+    List<String> values =
+        new ArrayList<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
     if (!value.isEmpty() && !values.contains(value)) {
       values.add(value);
       Path next = Files.write(Path.of("next"), values, CREATE, TRUNCATE_EXISTING, SYNC);

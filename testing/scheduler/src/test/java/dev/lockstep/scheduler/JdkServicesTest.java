@@ -1,6 +1,5 @@
 package dev.lockstep.scheduler;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -20,12 +19,14 @@ import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.rmi.Remote;
 import java.rmi.RemoteException;
@@ -86,7 +87,8 @@ class JdkServicesTest {
   }
 
   private static String serveHttp() throws Exception {
-    HttpServer server = HttpServer.create(new InetSocketAddress("db", 8080), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLocalHost(), 8080), 0);
     server.createContext("/", exchange -> exchange.sendResponseHeaders(200, -1));
     server.start();
     return "";

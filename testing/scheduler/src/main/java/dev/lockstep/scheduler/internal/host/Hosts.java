@@ -1,10 +1,10 @@
 package dev.lockstep.scheduler.internal.host;
 
-import java.nio.file.Files;
-import dev.lockstep.scheduler.internal.runtime.Hooks;
 import dev.lockstep.scheduler.internal.disk.Disk;
 import dev.lockstep.scheduler.internal.network.Network;
+import dev.lockstep.scheduler.internal.runtime.Hooks;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

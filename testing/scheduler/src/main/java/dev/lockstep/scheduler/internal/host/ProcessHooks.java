@@ -302,7 +302,8 @@ public final class ProcessHooks {
   public static Runnable register(Object watched, Runnable action) {
     if (!Hooks.isSimulated()
         || (isInJdk(action.getClass())
-            && !action.getClass().getName().startsWith("java.util.Timer") && !action.getClass().getName().startsWith("java.util.concurrent"))) {
+            && !action.getClass().getName().startsWith("java.util.Timer")
+            && !action.getClass().getName().startsWith("java.util.concurrent"))) {
       return action;
     }
     // The scheduler keeps the target of a weak reference until the end of the run.

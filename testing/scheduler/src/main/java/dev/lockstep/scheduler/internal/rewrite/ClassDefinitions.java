@@ -1,9 +1,5 @@
 package dev.lockstep.scheduler.internal.rewrite;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.HashSet;
-import java.util.Set;
-import org.objectweb.asm.tree.ClassNode;
 import dev.lockstep.scheduler.internal.bytecode.Bytecode;
 import dev.lockstep.scheduler.internal.jdk.JvmFlags;
 import dev.lockstep.scheduler.internal.runtime.Scheduler;
@@ -17,12 +13,16 @@ import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.ClassNode;
 
 /**
  * The rewritten classes of one class path. Each is rewritten once, when it is first needed. All
@@ -119,7 +119,12 @@ final class ClassDefinitions {
         boolean points = ClassPolicy.hasPoints(name, location);
         bytes =
             ProgramRewriter.rewrite(
-                bytes, hierarchy, points, variant.fineGrained(), variant.staleReads(), points && variant.resettable() ? staticReset::rewrite : _ -> {});
+                bytes,
+                hierarchy,
+                points,
+                variant.fineGrained(),
+                variant.staleReads(),
+                points && variant.resettable() ? staticReset::rewrite : _ -> {});
       }
       var source = new CodeSource(URI.create(location).toURL(), (CodeSigner[]) null);
       var domain = new ProtectionDomain(source, null);

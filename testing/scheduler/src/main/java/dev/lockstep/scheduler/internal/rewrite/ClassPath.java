@@ -1,8 +1,5 @@
 package dev.lockstep.scheduler.internal.rewrite;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Optional;
-import java.util.Map;
 import dev.lockstep.scheduler.internal.jdk.JdkAccess;
 import java.io.File;
 import java.io.IOException;
@@ -12,7 +9,10 @@ import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -57,7 +57,12 @@ final class OtherLoaders implements ClassFileTransformer {
           new Key(ByteBuffer.wrap(bytes), fineGrained.getAsBoolean()),
           key ->
               ProgramRewriter.rewrite(
-                  bytes, new ClassHierarchy(loader::getResource), true, key.fineGrained(), false, _ -> {}));
+                  bytes,
+                  new ClassHierarchy(loader::getResource),
+                  true,
+                  key.fineGrained(),
+                  false,
+                  _ -> {}));
     } catch (RuntimeException e) {
       // The JVM would ignore the exception.
       Scheduler.reportEscape(ClassDefinitions.failure(name, e));

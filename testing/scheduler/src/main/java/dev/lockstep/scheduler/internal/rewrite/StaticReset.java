@@ -1,13 +1,12 @@
 package dev.lockstep.scheduler.internal.rewrite;
 
-import java.util.HashMap;
-import java.util.Map;
 import static dev.lockstep.scheduler.internal.bytecode.Bytecode.list;
 
-import dev.lockstep.scheduler.internal.bytecode.Bytecode;
 import dev.lockstep.scheduler.internal.jdk.JvmFlags;
 import dev.lockstep.scheduler.internal.runtime.StaticState;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
