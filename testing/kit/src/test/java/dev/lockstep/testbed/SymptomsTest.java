@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ final class SymptomsTest {
   private static void serveWithTwoBugs() throws IOException {
     Path fate = Path.of("fate");
     if (!Files.exists(fate)) {
-      Files.writeString(fate, "" + new Random().nextInt(3));
+      Files.writeString(fate, "" + hoursSinceBoot() % 3);
     } else if (Files.readString(fate).equals("1")) {
       try {
         load();
@@ -56,19 +56,26 @@ final class SymptomsTest {
     LineStore.main(new String[0]);
   }
 
+  /** Returns a number that depends on the run's seed, and differs between processes. */
+  private static long hoursSinceBoot() {
+    return Duration.ofNanos(System.nanoTime()).toHours();
+  }
+
   private static void load() throws EOFException {
-    throw new EOFException("the log ends at byte " + new Random().nextInt(1_000));
+    throw new EOFException("the log ends at byte " + hoursSinceBoot());
   }
 
   private static void deadlock() {
     Object lock = new Object();
-    Thread.ofPlatform().name("loader").start(() -> keep(lock));
-    LockSupport.parkNanos(1_000_000);
-    keep(lock);
+    var taken = new CompletableFuture<Boolean>();
+    Thread.ofPlatform().name("loader").start(() -> keep(lock, taken));
+    taken.join();
+    keep(lock, taken);
   }
 
-  private static void keep(Object lock) {
+  private static void keep(Object lock, CompletableFuture<Boolean> taken) {
     synchronized (lock) {
+      taken.complete(true);
       while (true) {
         LockSupport.park();
       }
