@@ -7,7 +7,7 @@ EXTENDS MCMultiPaxosFree, MultiPaxosProof
 
 ProofSpec ==
   /\ MultiInit /\ HistoryInit
-  /\ [][MultiNext /\ HistoryNext]_<<vars, voted>>
+  /\ [][MultiNext /\ HistoryNext /\ UNCHANGED winners]_<<vars, voted, winners>>
 
 \* The ballots and slots that can occur.  These ranges extend beyond MaxBallot
 \* and MaxSlot, because TLC also checks the first step that exceeds those

@@ -12,14 +12,21 @@
 (* carry values.  If a follower has voted in the ballot of the Commit, its *)
 (* vote can only be for the winning value.                                 *)
 (*                                                                         *)
-(* Not proved: liveness, and the properties RLSpec and DecidedIsPrefix,    *)
-(*             which depend on the recursive operator ChosenFrom.          *)
+(* The winners of the slots up to the first gap form a log that only       *)
+(* grows, as the problem ReplicatedLog requires.                           *)
 (***************************************************************************)
 EXTENDS MultiPaxosInvariants
 
 ASSUME Rank \in [Server -> Nat] /\ IsFiniteSet(Server)
 
-VARIABLE voted              \* <<server, slot, ballot, entry>> for every vote ever cast
+VARIABLES
+  voted,                    \* <<server, slot, ballot, entry>> for every vote ever cast
+  winners                   \* <<slot, entry>> for every entry that has won a slot
+
+Quorum == {q \in SUBSET Server : IsQuorum(q)}
+
+Won(s, v) ==
+  \E b \in Ballot, q \in Quorum : \A j \in q : <<j, s, b, v>> \in voted
 
 \* The votes that server i casts in this step.  A vote in a slot counts as new
 \* if the step raises the ballot that i has stored for that slot.
@@ -28,10 +35,13 @@ NewVotes(i) ==
      s \in {t \in DOMAIN maxVBal'[i] :
               At(maxVBal'[i], t, 0) > At(maxVBal[i], t, 0)}}
 
-HistoryInit == voted = {}
-HistoryNext == voted' = voted \cup UNION {NewVotes(i) : i \in Server}
+Winners == {pair \in Slot \X Entry : Won(pair[1], pair[2])}
 
-History == HistoryInit /\ [][HistoryNext]_<<vars, voted>>
+HistoryInit == voted = {} /\ winners = {}
+HistoryNext == voted' = voted \cup UNION {NewVotes(i) : i \in Server}
+WinnersNext == winners' = winners \cup Winners'
+
+History == HistoryInit /\ [][HistoryNext /\ WinnersNext]_<<vars, voted, winners>>
 
 HistoryTypeOK == voted \subseteq Server \X Slot \X Ballot \X Entry
 
@@ -39,8 +49,6 @@ HistoryTypeOK == voted \subseteq Server \X Slot \X Ballot \X Entry
 ReportTypeOK ==
   /\ \A m \in msgs : m.type = "Promise" => Len(m.vBal) = Len(m.val)
   /\ \A i \in Server : \A r \in promises[i] : Len(r.vBal) = Len(r.val)
-
-Quorum == {q \in SUBSET Server : IsQuorum(q)}
 
 -----------------------------------------------------------------------------
 \* Each ballot has at most one value per slot.
@@ -157,9 +165,6 @@ WinnerStays ==
   \A <<i, s, c, w>> \in voted, v \in Entry : WonBy(s, c, v) => v = w
 
 LEMMA OneValue /\ VotesAreSafe => WinnerStays
-
-Won(s, v) ==
-  \E b \in Ballot, q \in Quorum : \A j \in q : <<j, s, b, v>> \in voted
 
 \* At most one value wins a slot.  Suppose that the slot is won in two ballots.
 \* Then some server has voted for the winner of the later ballot.  By
@@ -291,6 +296,87 @@ Inv ==
 THEOREM MultiSpec /\ History =>
   /\ [](Inv /\ SlotAgreement /\ PrefixesAgree /\ OnlyCommands /\ LeaderKnowsAll)
   /\ DecisionsStable /\ LeaderKeepsCommands
+
+-----------------------------------------------------------------------------
+\* The winners form a replicated log.
+
+\* No vote is ever withdrawn, so a winner stays one.
+WinnersHaveWon == \A <<s, v>> \in winners : s \in Slot /\ v \in Entry /\ Won(s, v)
+WonAreWinners  == Winners \subseteq winners
+
+HasWinner(s) == \E v \in Entry : <<s, v>> \in winners
+Winner(s)    == CHOOSE v \in Entry : <<s, v>> \in winners
+
+Longest == Max({0} \cup {Len(maxVal[i]) : i \in Server})
+
+\* A slot has at most one winner, and only if some log reaches that slot.
+WinnersFit ==
+  \A <<s, v>> \in winners : s \in 1..Longest /\ v \in Entry /\ Winner(s) = v
+
+LEMMA WinnersHaveWon /\ LatestVoteIsKept /\ OneWinner => WinnersFit
+
+\* The first slot that has no winner.
+Gap ==
+  LET gaps == {t \in 1..Longest : ~ HasWinner(t)} \cup {Longest + 1}
+  IN  CHOOSE t \in gaps : \A u \in gaps : t <= u
+
+GapIsFirst ==
+  /\ Gap \in Nat \ {0} /\ ~ HasWinner(Gap)
+  /\ \A t \in 1..(Gap - 1) : HasWinner(t)
+
+LEMMA WinnersFit => GapIsFirst
+
+\* The winners of the slots from s up to that gap.
+WonFrom(s) == [k \in 1..(Gap - s) |-> Winner(s + k - 1)]
+
+Log == INSTANCE ReplicatedLog WITH chosen <- WonFrom(1)
+
+\* These are RLSpec and DecidedIsPrefix for the log of the winners. They also hold
+\* if messages are lost.
+WonLogSpec == Log!Spec
+DecidedIsInWonLog == \A i \in Server : IsPrefix(decided[i], WonFrom(1))
+
+DecidedAreWinners == \A i \in Server : \A s \in DOMAIN decided[i] : <<s, decided[i][s]>> \in Winners
+
+LEMMA DecidedHasWon => DecidedAreWinners
+LEMMA WonAreWinners /\ WinnersFit /\ GapIsFirst /\ DecidedAreWinners => DecidedIsInWonLog
+
+WonLogSpecUses == <<WinnersFit, GapIsFirst, WinnersFit', GapIsFirst'>>
+
+THEOREM MultiSpec /\ History =>
+  /\ [](WinnersHaveWon /\ WonAreWinners /\ WinnersFit /\ GapIsFirst)
+  /\ [](DecidedAreWinners /\ DecidedIsInWonLog) /\ WonLogSpec
+
+-----------------------------------------------------------------------------
+\* ChosenIn finds the votes in the messages. If none is lost, it finds exactly
+\* the winners, so the log of RLSpec is the log of the winners.
+
+NothingIsLost == [][msgs \subseteq msgs']_msgs
+
+\* Every vote appears in a message, unless there is only one server. That server
+\* keeps voting for the same entry.
+VotesAreSeen ==
+  \A <<i, s, b, v>> \in voted : Others(i) # {} =>
+    \E m \in msgs : /\ m.type \in {"Accept", "Accepted"}
+                    /\ m.from = i /\ m.slot = s /\ m.bal = b /\ m.entry = v
+
+WinnersAreChosen == \A <<s, v>> \in winners : v \in ChosenIn(s)
+ChosenHaveWon    == \A s \in Slot : \A v \in ChosenIn(s) : v \in Entry /\ Won(s, v)
+
+\* The second premise follows from the first. It only leads the solver to Winners.
+WonAreRecorded ==
+  \A s \in Slot, v \in Entry : Won(s, v) \/ <<s, v>> \in Winners => <<s, v>> \in winners
+
+ChosenAreRecorded == \A s \in Slot : \A v \in ChosenIn(s) : <<s, v>> \in winners
+
+LEMMA /\ VotesAreSeen /\ WinnersHaveWon /\ LatestVoteIsKept /\ LogHoldsVotes /\ WinnerStays
+      => WinnersAreChosen
+LEMMA LogHoldsVotes /\ SendersVoted => ChosenHaveWon
+LEMMA WonAreWinners => WonAreRecorded
+LEMMA ChosenHaveWon /\ WonAreRecorded => ChosenAreRecorded
+
+THEOREM MultiSpec /\ History /\ NothingIsLost =>
+  [](VotesAreSeen /\ WinnersAreChosen /\ ChosenHaveWon /\ WonAreRecorded /\ ChosenAreRecorded)
 
 \* The ranks and the state constraint with which TLC checks these invariants.
 ThreeRanks == [s1 |-> 1, s2 |-> 2, s3 |-> 3]

@@ -1,20 +1,18 @@
 -------------------------- MODULE CapRegisterProof --------------------------
 (***************************************************************************)
-(* Proof that the consistent register respects real-time order, for any    *)
-(* number of nodes and operations. Each operation ends with a version,     *)
-(* which it has read or written. If operation A ended before operation B   *)
-(* began, then B's version is at least as new as A's. If B is a write, its *)
-(* version is strictly newer. No version is newer than that of the latest  *)
-(* write.                                                                  *)
+(* Proof that the consistent register is linearizable, for any number of   *)
+(* nodes and operations. Each operation ends with a version, which it has  *)
+(* read or written. If operation A ended before operation B began, then    *)
+(* B's version is at least as new as A's. If B is a write, its version is  *)
+(* strictly newer. No version is newer than that of the latest write.      *)
 (*                                                                         *)
 (* The reason is that A ends only when a majority of the nodes has A's     *)
 (* version or a newer one. A later read also hears from a majority, and    *)
 (* the two majorities share a node.                                        *)
 (*                                                                         *)
-(* It follows that the register is linearizable: order the operations by   *)
-(* version, and put each write before the reads that return its version.   *)
-(* This last step is not proved here. Models check it as the property      *)
-(* LinearObjectSpec of CapRegisterHistory.                                 *)
+(* So the writes take effect in the order of their versions, and each read *)
+(* after the write that it returns. This is a behaviour of OrderedObject,  *)
+(* which OrderedObjectProof shows to be linearizable.                      *)
 (***************************************************************************)
 EXTENDS CapRegisterInvariants
 
@@ -24,9 +22,15 @@ VARIABLES
   finished,                 \* the highest version number of any answer so far
   holders,                  \* the nodes that had confirmed version number `finished`
   earlier,                  \* earlier[n]: the value of finished when n's operation began
-  witnesses                 \* witnesses[n]: the value of holders when n's operation began
+  witnesses,                \* witnesses[n]: the value of holders when n's operation began
+  told,                     \* told[n]: the answer to n's last operation
+  point                     \* point[n]: the version number with which that operation ended
 
-historyVars == <<vars, finished, holders, earlier, witnesses>>
+historyVars == <<vars, finished, holders, earlier, witnesses, told, point>>
+
+\* The operations and answers that clients see. The proof needs neither variable
+\* of that module.
+Seen == INSTANCE CapRegisterHistory WITH pending <- {}, possible <- {}
 
 Begins(n) == asked[n] = "nothing" /\ asked'[n] # "nothing"
 Ends(n)   == asked[n] # "nothing" /\ asked'[n] = "nothing"
@@ -37,6 +41,8 @@ HistoryInit ==
   /\ holders = Node
   /\ earlier = [n \in Node |-> 0]
   /\ witnesses = [n \in Node |-> Node]
+  /\ told = [n \in Node |-> 0]
+  /\ point = [n \in Node |-> 0]
 
 HistoryNext ==
   LET rises == \E n \in Node : Raises(n)
@@ -46,12 +52,15 @@ HistoryNext ==
       /\ earlier' = [n \in Node |-> IF Begins(n) THEN finished ELSE earlier[n]]
       /\ witnesses' =
            [n \in Node |-> IF Begins(n) THEN holders ELSE witnesses[n]]
+      /\ told' = [n \in Node |-> IF Ends(n) THEN Seen!Told(n) ELSE told[n]]
+      /\ point' = [n \in Node |-> IF Ends(n) THEN Returned(n).number ELSE point[n]]
 
 History == HistoryInit /\ [][HistoryNext]_historyVars
 
 HistoryTypeOK ==
   /\ finished \in Nat /\ earlier \in [Node -> Nat]
   /\ holders \subseteq Node /\ witnesses \in [Node -> SUBSET Node]
+  /\ told \in [Node -> Nat] /\ point \in [Node -> Nat]
 
 -----------------------------------------------------------------------------
 \* Invariants that hold for the available variant of the register as well as for
@@ -123,14 +132,52 @@ OffersAreRecent ==
 \* This also holds for a read that skips the second exchange of messages,
 \* because a read skips that exchange only if no reply had a newer version than
 \* n's own.
-RealTimeOrder ==
-  [][\A n \in Node : Ends(n) =>
-       /\ Returned(n).number >= earlier[n]
-       /\ asked[n] = "write" => Returned(n).number > earlier[n]]_vars
+EndsInOrder ==
+  \A n \in Node : Ends(n) =>
+    /\ Returned(n).number >= earlier[n]
+    /\ asked[n] = "write" => Returned(n).number > earlier[n]
+
+RealTimeOrder == [][EndsInOrder]_vars
 
 THEOREM Spec /\ History /\ Consistent =>
   /\ [](VersionsAreWritten /\ WitnessesAreMajority /\ OffersAreRecent)
   /\ RealTimeOrder
+
+-----------------------------------------------------------------------------
+\* The consistent register is linearizable.
+
+\* The updates are the writes of the home node, in the order of their numbers.
+Ordered == INSTANCE OrderedObject WITH
+  Client <- Node, Operation <- Seen!Operation, Reply <- Seen!Reply,
+  State <- Seq(Nat), Initial <- <<>>, Apply <- Seen!Register,
+  asked <- Seen!Asked, settled <- finished, since <- earlier,
+  states <- [i \in 1..copy[Home].number |-> <<Seen!ValueOf([number |-> i, writer |-> Home])>>],
+  place <- [n \in Node |-> IF asked[n] = "write" THEN offered[n].number ELSE 0]
+
+\* The home node has one write at a time, so every other write has finished.
+OneOpenWrite ==
+  /\ \A n \in Node : asked[n] = "write" => n = Home /\ offered[n].number = copy[n].number
+  /\ copy[Home].number <= IF asked[Home] = "write" THEN finished + 1 ELSE finished
+  /\ \A n \in Node : earlier[n] <= finished
+
+\* No write has the value Nil.
+ValuesArePositive ==
+  \A n \in Node : Seen!ValueOf(offered[n]) >= IF offered[n].number > 0 THEN 1 ELSE 0
+
+LEMMA TypeOK => ValuesArePositive
+
+WritesAreOrdered == Ordered!IsOrdered
+
+LEMMA VersionsAreWritten /\ OffersAreRecent /\ OneOpenWrite => WritesAreOrdered
+
+OrderedObjectSpec == Ordered!Spec
+
+OrderedObjectSpecUses ==
+  <<EndsInOrder, VersionsAreWritten, OffersAreRecent, OneOpenWrite, ValuesArePositive,
+    ValuesArePositive'>>
+
+THEOREM Spec /\ History /\ Consistent =>
+  [](OneOpenWrite /\ ValuesArePositive /\ WritesAreOrdered) /\ OrderedObjectSpec
 
 \* The value of Rank in the runs in which TLC checks these invariants.
 ThreeNodes == [n1 |-> 1, n2 |-> 2, n3 |-> 3]

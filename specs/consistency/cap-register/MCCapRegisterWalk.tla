@@ -8,7 +8,7 @@ EXTENDS MCCapRegisterFree, CapRegisterProof
 
 ProofSpec ==
   /\ Init /\ HistoryInit
-  /\ [][Next /\ HistoryNext]_<<vars, finished, holders, earlier, witnesses>>
+  /\ [][Next /\ HistoryNext]_<<vars, finished, holders, earlier, witnesses, told, point>>
 
 Inv ==
   /\ FinishedIsKept /\ WitnessesTell /\ OneWitnessIsEnough

@@ -32,4 +32,39 @@ THEOREM Spec => /\ [](FieldTypeOK /\ TypeOK /\ OwnEntryTypeOK /\ HelpersTypeOK)
                 /\ OnlyUp /\ BelievedForReason
 
 THEOREM Spec /\ NumbersSuffice => []NumberTellsTarget /\ PassedByAnswer
+
+-----------------------------------------------------------------------------
+(* The group solves Membership for each of its members. *)
+
+CONSTANT Watched            \* the member that is the subject of Membership
+
+ASSUME Watched \in Member
+
+Watchers == Member \ {Watched}
+
+\* Membership assumes that the observers know the subject from the start, and
+\* that they neither stop nor forget it.
+AllAreFounders == Founder = Member
+WatchersRemember == [][\A o \in Watchers : up'[o] /\ Watched \in Known(o)']_vars
+
+WatchersKnow == \A o \in Watchers : up[o] /\ Watched \in Known(o)
+
+W == INSTANCE Membership WITH
+       Observer <- Watchers, up <- up[Watched], incarnation <- Incarnation(Watched),
+       view <- [o \in Watchers |-> list[o][Watched]]
+
+\* A message that doubts the present incarnation of a running member has copied
+\* the list of an observer, and that observer still has its doubt.
+DoubtsAreHeld ==
+  \A m \in msgs :
+    /\ up[Watched] /\ Watched \in DOMAIN m.gossip
+    /\ m.gossip[Watched].incarnation = Incarnation(Watched)
+    /\ m.gossip[Watched].status # "alive"
+    => W!IsDoubted
+
+\* The safety part of Membership.
+MembershipSafety == W!Init /\ [][W!Next]_(W!vars)
+
+THEOREM Spec /\ AllAreFounders /\ WatchersRemember =>
+  [](WatchersKnow /\ DoubtsAreHeld) /\ MembershipSafety
 =============================================================================

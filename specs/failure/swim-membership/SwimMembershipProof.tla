@@ -41,4 +41,10 @@ ProbesGoOn ==
 THEOREM Spec => /\ [](TypeOK /\ NobodyAhead /\ NoRumourAhead /\ DeadAreNotProbed)
                 /\ [](ProbesGoOn /\ NoFalseRumour /\ NoFalseSuspicion)
                 /\ OnlyUp /\ SuspectedFirst
+
+\* The safety part of MembershipSpec. The subject refutes only a rumour that an
+\* observer has spread, and that observer still doubts the subject.
+MembershipSafety == M!Init /\ [][M!Next]_(M!vars)
+
+THEOREM Spec => []DoubtsHaveSource /\ MembershipSafety
 =============================================================================

@@ -113,5 +113,14 @@ TypeOKUses == <<Neighbours>>
 THEOREM Spec => /\ [](TypeOK /\ LegitimateIsExclusive)
                 /\ OneChangeIsKept /\ Closure /\ NodesMakeNoFault
 
+\* The safety part of OneTokenSpec. It allows any set of holders, because a fault
+\* may create tokens. The substance of that problem is its liveness.
+HoldersAreNodes == T!Init
+OneTokenSafety  == []HoldersAreNodes
+
+LEMMA Neighbours => HoldersAreNodes
+
+THEOREM Spec => OneTokenSafety
+
 ThreePlaces == [n1 |-> 0, n2 |-> 1, n3 |-> 2]
 =============================================================================

@@ -6,7 +6,10 @@
 (***************************************************************************)
 EXTENDS MCShardHandoff, ShardHandoffProof
 
-WritesSpec == Init /\ HistoryInit /\ [][Next /\ HistoryNext]_historyVars
+\* WritesKept does not need the history variables for linearizability.
+WritesSpec ==
+  /\ Init /\ HistoryInit /\ OrderInit
+  /\ [][Next /\ HistoryNext /\ UNCHANGED orderVars]_<<historyVars, orderVars>>
 
 \* A server acknowledges a write without updating its cache.
 NewestIsOwn(own, d) == own

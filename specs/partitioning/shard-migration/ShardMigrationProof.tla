@@ -8,21 +8,59 @@
 (* donor and the recipient of this migration agree on who holds the shard. *)
 (* Part 2 shows that the recipient has all data when the donor cuts over.  *)
 (* Part 3 shows that only the open requests of clients change the data.    *)
+(* Part 4 shows that the clients see a behaviour of OrderedObject, which   *)
+(* OrderedObjectProof shows to be linearizable.                            *)
 (***************************************************************************)
-EXTENDS ShardMigrationInvariants, FiniteSets
+EXTENDS ShardMigrationInvariants, FiniteSets, Sequences
 
 ASSUME IsFiniteSet(Store)
 
-VARIABLE latest             \* the assignment that the latest CutOver has made
+VARIABLES
+  latest,                   \* the assignment that the latest CutOver has made
+  states,                   \* states[n]: the map after the first n writes
+  settled,                  \* the number of writes before the latest answer to a client
+  since,                    \* since[c]: the value of `settled` when c's request began
+  place,                    \* place[c]: the number of c's open write, once it is applied, or 0
+  lastHeld,                 \* lastHeld[c][v]: the last n for which the key of c's open request had
+                            \* the value v in states[n]
+  point                     \* point[c]: that n for the answer to c's last request
+
+pastVars == <<latest, states, settled, since, place, lastHeld, point>>
+
+Reply == Value \cup {Nil}
+Blank == [k \in Key |-> Nil]
+
+\* The map that the holder of the shard stores.
+Current == [k \in Key |-> data[latest.owner][k].val]
+
+Begins(c)  == asked[c] = {} /\ asked'[c] # {}
+Ends(c)    == asked[c] # {} /\ asked'[c] = {}
+Applies(c) == applied'[latest.owner][c] > applied[latest.owner][c]
 
 Releasing == {s \in Store : role[s] = "frozen" /\ role'[s] = "released"}
 
-PastInit == latest = [epoch |-> 0, owner |-> First]
+PastInit ==
+  /\ latest = [epoch |-> 0, owner |-> First]
+  /\ states = <<>>
+  /\ settled = 0
+  /\ since = [c \in Client |-> 0]
+  /\ place = [c \in Client |-> 0]
+  /\ lastHeld = [c \in Client |-> [v \in Reply |-> 0]]
+  /\ point = [c \in Client |-> 0]
 
 PastNext ==
-  latest' = IF latest.owner \in Releasing THEN known'[latest.owner] ELSE latest
+  /\ latest' = IF latest.owner \in Releasing THEN known'[latest.owner] ELSE latest
+  /\ states' = IF \E c \in Client : Applies(c)
+               THEN Append(states, [k \in Key |-> data'[latest.owner][k].val]) ELSE states
+  /\ settled' = IF \E c \in Client : Ends(c) THEN Len(states) ELSE settled
+  /\ since' = [c \in Client |-> IF Begins(c) THEN settled ELSE since[c]]
+  /\ place' = [c \in Client |->
+       IF Applies(c) THEN Len(states) + 1 ELSE IF Ends(c) THEN 0 ELSE place[c]]
+  /\ lastHeld' = [c \in Client |-> [v \in Reply |->
+       IF \E op \in asked[c] : Current[op.key] = v THEN Len(states) ELSE lastHeld[c][v]]]
+  /\ point' = [c \in Client |-> IF Ends(c) THEN lastHeld[c][told'[c]] ELSE point[c]]
 
-Past == PastInit /\ [][PastNext]_<<vars, latest>>
+Past == PastInit /\ [][PastNext]_<<vars, pastVars>>
 
 IsBetweenStores(m) == m.type \notin {"Request", "Answer", "Moved"}
 
@@ -197,4 +235,52 @@ Inv ==
 
 THEOREM Spec /\ Past =>
   [](Inv /\ KeeperIsHolder /\ OneOwner) /\ NothingLost /\ AnswersAreCurrent
+
+-----------------------------------------------------------------------------
+(* Part 4: the map is linearizable. *)
+
+\* The object that clients expect. The proof does not need the variable of that
+\* module.
+Seen == INSTANCE ShardMigrationHistory WITH possible <- {}
+
+\* The updates are the writes, in the order in which the holders apply them.
+Ordered == INSTANCE OrderedObject WITH
+  State <- [Key -> Reply], Initial <- Blank, Apply <- Seen!Map
+
+OrderTypeOK ==
+  /\ states \in Seq([Key -> Reply]) /\ settled \in 0..Len(states)
+  /\ since \in [Client -> 0..settled]
+  /\ place \in [Client -> 0..Len(states)]
+  /\ lastHeld \in [Client -> [Reply -> 0..Len(states)]]
+  /\ point \in [Client -> Nat]
+
+\* The cutover hands over equal data, so only a write changes the holder's map.
+LastStateIsCurrent == \A k \in Key : Ordered!StateAt(Len(states))[k] = Current[k]
+
+\* An open write has a place from the time when it is applied.
+AppliedHasPlace ==
+  \A c \in Client :
+    place[c] > 0 <=> applied[Keeper][c] = number[c] /\ \E op \in asked[c] : op.kind = "put"
+
+\* The answer to an open read is a value that its key has had since the read began.
+AnswersWereCurrent ==
+  \A m \in msgs : m.type = "Answer" /\ m.number = number[m.to] =>
+    \A op \in asked[m.to] :
+      IF op.kind = "put" THEN m.val = Nil
+      ELSE /\ since[m.to] <= lastHeld[m.to][m.val]
+           /\ Ordered!StateAt(lastHeld[m.to][m.val])[op.key] = m.val
+
+WritesAreOrdered == Ordered!IsOrdered
+
+AnswersWereCurrentUses == <<OnlyKeeperOwns, NumbersAreUsed, ClosedIsApplied, LastStateIsCurrent>>
+WritesAreOrderedUses   == <<OnlyKeeperOwns, ClosedIsApplied, LastStateIsCurrent, AppliedHasPlace>>
+
+OrderedObjectSpec == Ordered!Spec
+
+OrderedObjectSpecUses ==
+  <<NumbersAreUsed, AnsweredIsApplied, AppliedHasPlace, AnswersWereCurrent, WritesAreOrdered>>
+
+THEOREM Spec /\ Past =>
+  /\ [](OrderTypeOK /\ LastStateIsCurrent /\ AppliedHasPlace /\ AnswersWereCurrent)
+  /\ []WritesAreOrdered /\ OrderedObjectSpec
 =============================================================================

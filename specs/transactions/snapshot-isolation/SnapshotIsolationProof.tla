@@ -45,4 +45,48 @@ LEMMA CommitsFollowSnapshots /\ ConsistentSnapshot /\ FirstCommitterWins => NoLo
 
 THEOREM Spec =>
   [](Inv /\ SnapshotsKept /\ NoLostUpdate) /\ FreshSnapshot /\ NoNeedlessRefusal
+
+-----------------------------------------------------------------------------
+(* The protocol solves SnapshotStore. *)
+
+\* The transaction that last wrote key k up to a time, if there is one.
+LastWriter(k, time) ==
+  {u \in Committed :
+     /\ k \in writes[u] /\ commitTime[u] <= time
+     /\ \A w \in Committed : k \in writes[w] /\ commitTime[w] <= time => commitTime[w] <= commitTime[u]}
+
+Stored    == [k \in Key |-> LastWriter(k, clock)]
+Copies    == [t \in Txn |-> [k \in Key |-> IF t \in Open THEN LastWriter(k, snapshot[t]) ELSE {}]]
+
+\* Stored and Copies are the expressions that SS substitutes for `store` and `copy`.
+StoredIsLatest == \A k \in Key : Stored[k] = ValueOf(k, Latest(k).from)
+CopiesAreSnapshots == \A t \in Open, k \in Key : Copies[t][k] = ValueAt(k, snapshot[t])
+
+LEMMA LatestExists /\ CommitsFollowSnapshots /\ VersionsFollowWrites => StoredIsLatest
+LEMMA CommitsFollowSnapshots /\ SnapshotsKept => CopiesAreSnapshots
+
+CopiesAreSnapshotsUses == <<SnapshotsKept>>
+
+\* A commit gets a new time, so it changes only the last writers of its own keys,
+\* and no snapshot. It has checked that these keys are as in its snapshot.
+CommitsWriteLast ==
+  \A t \in Open \cap Committed', k \in Key :
+    /\ \A u \in Open : LastWriter(k, snapshot[u])' = LastWriter(k, snapshot[u])
+    /\ \A from \in Time : ValueOf(k, from)' = ValueOf(k, from)
+    /\ k \notin writes[t] => Stored'[k] = Stored[k]
+    /\ k \in writes[t] => Stored'[k] = {t} /\ Stored[k] = LastWriter(k, snapshot[t])
+
+OnlyCommitsWrite == [][CommitsWriteLast]_status
+
+ByWriters == INSTANCE SnapshotStore WITH
+  store <- Stored, copy <- Copies,
+  reads <- [t \in Txn |-> {[key |-> r.key, value |-> ValueOf(r.key, r.from)] : r \in reads[t]}]
+
+\* This is SnapshotStoreSpec, with expressions that need no CHOOSE.
+SnapshotStoreSafety == [](StoredIsLatest /\ CopiesAreSnapshots) /\ ByWriters!Spec
+
+SnapshotStoreSafetyUses ==
+  <<CommitsWriteLast, OthersLeaveNothing, CommitsFollowSnapshots, VersionsFollowWrites>>
+
+THEOREM Spec => OnlyCommitsWrite /\ SnapshotStoreSafety
 =============================================================================

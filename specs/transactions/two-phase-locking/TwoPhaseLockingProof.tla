@@ -84,4 +84,49 @@ LEMMA OnlyActiveLock /\ OpenWritesAreLocked => AbortLeavesNothing
 THEOREM Spec /\ History =>
   /\ [](Inductive /\ Serializable /\ Recoverable /\ AbortLeavesNothing)
   /\ ReadsStay /\ OneVictimAtATime /\ GrantsServe /\ NoOvertaking /\ JoinsAtEnd
+
+-----------------------------------------------------------------------------
+(* The protocol solves SerializableCommit.                                 *)
+
+HasWritten(t, k) == t \in Range(store[k])
+HasSeen(t, k)    == \E r \in seen[t] : r.key = k
+
+\* Both transactions have used a key, and the second one has written it.
+Disturbs(t, u) == \E k \in Key : HasWritten(u, k) /\ (HasWritten(t, k) \/ HasSeen(t, k))
+
+Conflicts ==
+  {pair \in Committed \X Committed :
+     turn[pair[1]] < turn[pair[2]] /\ (Disturbs(pair[1], pair[2]) \/ Disturbs(pair[2], pair[1]))}
+
+\* Two committed transactions that conflict depend on each other in the order of
+\* their commits, and there are no other dependencies.
+BeforeIsConflicts == Before = Conflicts
+
+LEMMA WritesAreOrdered /\ SeenWritesPrecede /\ MissedWritesFollow /\ BeforeFollowsTurns
+      => BeforeIsConflicts
+
+\* Each non-empty set of transactions has one that committed first.
+FirstOf(some) == CHOOSE t \in some : \A u \in some : turn[t] <= turn[u]
+
+FirstExists ==
+  \A some \in SUBSET Committed : \A t \in some :
+    FirstOf(some) \in some /\ turn[FirstOf(some)] <= turn[t]
+
+LEMMA ProofTypeOK => FirstExists
+
+\* No step changes what a committed transaction has read or written.
+KeepsCommitted ==
+  \A t \in Committed, k \in Key :
+    HasWritten(t, k)' = HasWritten(t, k) /\ HasSeen(t, k)' = HasSeen(t, k)
+
+CommittedStay == [][KeepsCommitted]_status
+
+ByConflicts == INSTANCE SerializableCommit WITH committed <- Committed, before <- Conflicts
+
+\* This is SerializableCommitSpec, with a simpler expression for Before.
+SerializableCommitSafety == []BeforeIsConflicts /\ ByConflicts!Spec
+
+SerializableCommitSafetyUses == <<KeepsCommitted, FirstExists'>>
+
+THEOREM Spec /\ History => []FirstExists /\ CommittedStay /\ SerializableCommitSafety
 =============================================================================

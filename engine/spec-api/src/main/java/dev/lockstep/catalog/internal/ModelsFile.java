@@ -75,6 +75,20 @@ final class ModelsFile {
             stringMap(node, "except").keySet()));
   }
 
+  /** Reads the member {@code promise} of the file of {@code protocol}. */
+  static Optional<Promise> promise(Protocol protocol, JsonNode file) {
+    JsonNode node = file.path("promise");
+    if (node.isMissingNode()) {
+      return Optional.empty();
+    }
+    ModelsFile reader = new ModelsFile(protocol.file());
+    return Optional.of(
+        new Promise(
+            reader.text(node, "text"),
+            reader.names(node, "safety"),
+            reader.names(node, "liveness")));
+  }
+
   /** Reads the member {@code walks} of the file of {@code protocol}. */
   static List<WalkModel> walks(Protocol protocol, JsonNode file) {
     ModelsFile reader = new ModelsFile(protocol.file());

@@ -41,6 +41,7 @@ public final class SpecFiles implements AutoCloseable {
   private final SortedSet<String> inherited;
   private final Optional<AuxiliaryInvariants> invariants;
   private final List<WalkModel> walks;
+  private final Optional<Promise> promise;
   private final boolean hasCode;
 
   /** Cache of parsed configurations. Many models are derived from the same model. */
@@ -51,6 +52,7 @@ public final class SpecFiles implements AutoCloseable {
     try {
       this.invariants = ModelsFile.invariants(protocol, modelsFile);
       this.hasCode = ModelsFile.hasCode(protocol.file(), modelsFile);
+      this.promise = ModelsFile.promise(protocol, modelsFile);
       this.walks = ModelsFile.walks(protocol, modelsFile);
     } catch (IllegalStateException e) {
       throw CatalogException.of(e);
@@ -104,6 +106,10 @@ public final class SpecFiles implements AutoCloseable {
   /** Returns the protocol's models for random search. */
   public List<WalkModel> walks() {
     return walks;
+  }
+
+  Optional<Promise> promise() {
+    return promise;
   }
 
   /** Returns the model for random search with the given name, if there is one. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -12,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ReadmeTest {
+
+  private static final Path INDEX = Path.of("../../specs", PromiseStatus.FILE);
 
   static Stream<Protocol> protocols() {
     return Catalog.load().protocols().stream();
@@ -36,8 +39,10 @@ class ReadmeTest {
               assertThat(model.total()).isNotEqualTo(OptionalLong.empty());
             });
     List<Breakable> properties;
+    Optional<PromiseStatus> promise;
     try (SpecFiles files = Catalog.load().extract(protocol)) {
       properties = Breakable.of(files);
+      promise = PromiseStatus.of(files, properties, Catalog.load().proof(protocol));
     }
     ResultsPage page = ResultsPage.of(protocol, properties, results);
     PinnedProof.of(Catalog.load(), protocol)
@@ -46,7 +51,13 @@ class ReadmeTest {
     assertThat(properties)
         .as("each property has a wrong version that breaks it where it holds, or else a reason")
         .allMatch(property -> property.witness().isPresent() != property.reason().isPresent());
-    assertThat(folder.resolve("README.md")).content().contains("](RESULTS.md");
+    String readme = Files.readString(folder.resolve(PromiseStatus.FILE));
+    String index = Files.readString(INDEX);
+    assertThat(readme).contains("](RESULTS.md");
+    assertThat(readme)
+        .as(command)
+        .isEqualTo(promise.map(p -> p.inPage(readme)).orElse(PromiseStatus.removeFrom(readme)));
+    assertThat(index).as(command).isEqualTo(promise.map(p -> p.inIndex(index)).orElse(index));
   }
 
   @ParameterizedTest
@@ -60,9 +71,13 @@ class ReadmeTest {
 
   @ParameterizedTest
   @MethodSource("protocols")
-  void the_list_by_chapter_links_to_the_page_of_each_protocol(Protocol protocol) {
-    assertThat(Path.of("../../specs/README.md"))
-        .content()
-        .contains("](%s/%s/README.md)".formatted(protocol.chapter(), protocol.name()));
+  void the_list_by_chapter_links_to_the_page_of_each_protocol(Protocol protocol) throws Exception {
+    String link = "](%s/%s/README.md)".formatted(protocol.chapter(), protocol.name());
+
+    assertThat(Files.readAllLines(INDEX))
+        .filteredOn(line -> line.contains(link))
+        .as("an item of a list, and the row that `pin` writes for the promise in models.json")
+        .anyMatch(line -> line.matches(" *(\\d+\\.|-) .*"))
+        .anyMatch(line -> line.startsWith("| ["));
   }
 }

@@ -4,6 +4,7 @@ import static dev.lockstep.kit.internal.Texts.capitalize;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.catalog.internal.PromiseStatus;
 import dev.lockstep.catalog.internal.ProofSummary;
 import dev.lockstep.catalog.internal.Protocol;
 import dev.lockstep.catalog.internal.ResultsPage;
@@ -39,7 +40,8 @@ public final class ProtocolCopy {
   /** Matches a line of a boxed TLA+ comment, which is 77 columns wide. */
   private static final Pattern BOXED = Pattern.compile("(?m)^[(][*]( .*)[*][)]$");
 
-  private static final Pattern ALIASES = Pattern.compile("(?m)^  \"aliases\": .*\\R");
+  private static final Pattern NOT_COPIED =
+      Pattern.compile("(?m)^  \"(?:aliases\": .*|promise\": \\{\\R(?:    .*\\R)*  \\},)\\R");
 
   /** Matches the last cell of a row in a page's table of properties. */
   private static final Pattern PROVED = Pattern.compile("(?m)[|] proved [|]$");
@@ -83,10 +85,10 @@ public final class ProtocolCopy {
    */
   public void addSpec(Path folder, Path specs, boolean alone) throws IOException {
     add(folder, specs.resolve(chapter).resolve(name));
-    // The aliases of the original protocol do not apply to the copy.
+    // The aliases and the promise of the original protocol do not apply to the copy.
     texts.replaceAll(
         (file, text) ->
-            file.endsWith("models.json") ? ALIASES.matcher(text).replaceFirst("") : text);
+            file.endsWith("models.json") ? NOT_COPIED.matcher(text).replaceAll("") : text);
     keepInvariantsOfProof(specs.resolve(chapter).resolve(name));
     // The copy is meant to be changed, and would then claim a proof that it does not have.
     texts
@@ -99,7 +101,7 @@ public final class ProtocolCopy {
     texts.replaceAll(
         (file, text) ->
             file.toString().endsWith(".md") && !file.endsWith(ResultsPage.FILE)
-                ? PROVED.matcher(text).replaceAll("| model checked |")
+                ? PROVED.matcher(PromiseStatus.removeFrom(text)).replaceAll("| model checked |")
                 : text);
     if (alone) {
       texts.keySet().removeIf(file -> !file.toString().matches(".*[.](tla|cfg|json)"));

@@ -10,6 +10,7 @@ import dev.lockstep.catalog.internal.Catalog;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.catalog.internal.PinnedCounts;
 import dev.lockstep.catalog.internal.PinnedProof;
+import dev.lockstep.catalog.internal.PromiseStatus;
 import dev.lockstep.catalog.internal.ProofSummary;
 import dev.lockstep.catalog.internal.Protocol;
 import dev.lockstep.catalog.internal.ResultsPage;
@@ -59,6 +60,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -336,12 +338,22 @@ public final class PinCommand implements Callable<Integer> {
       page =
           ResultsPage.of(
               files.protocol(), properties, Files.exists(file) ? Files.readString(file) : "");
+      Optional<ProofSummary> summary = Optional.empty();
       if (catalog.hasProof(protocol)) {
         PinnedProof proof = ProveCommand.summary(files, properties);
         writeIfChanged(folder.resolve(ProofSummary.FILE), proof.json());
         page.put(proof.summary(), proof.module().orElseThrow());
+        summary = Optional.of(proof.summary());
       } else if (!dryRun) {
         Files.deleteIfExists(folder.resolve(ProofSummary.FILE));
+      }
+      Optional<PromiseStatus> status = PromiseStatus.of(files, properties, summary);
+      if (status.isPresent()) {
+        update(protocol, folder.resolve(PromiseStatus.FILE), status.get()::inPage);
+        update(
+            protocol,
+            folder.resolve("../..").resolve(PromiseStatus.FILE).normalize(),
+            status.get()::inIndex);
       }
     }
     if (!putTables(page, answers) && !output.isJson()) {
@@ -356,6 +368,17 @@ public final class PinCommand implements Callable<Integer> {
       output.line("  " + ResultsPage.FILE + (dryRun ? " would be written" : " written"));
     }
     return new ProtocolResult(protocol, checks, warnings, answers, newPage);
+  }
+
+  /** Updates the generated part of a page that is otherwise written by hand, if it exists. */
+  private void update(Protocol protocol, Path page, UnaryOperator<String> change)
+      throws IOException {
+    if (Files.exists(page)
+        && writeIfChanged(page, change.apply(Files.readString(page)))
+        && !output.isJson()) {
+      name(protocol);
+      output.line("  the promise in " + page + (dryRun ? " would be written" : " written"));
+    }
   }
 
   /**
