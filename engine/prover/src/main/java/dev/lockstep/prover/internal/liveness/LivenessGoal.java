@@ -210,8 +210,8 @@ public final class LivenessGoal {
   }
 
   private static boolean areAlike(Shape a, Shape b) {
-    return a instanceof Shape.ScalarOf x && b instanceof Shape.ScalarOf y
-        ? x.sort().equals(y.sort()) && x.opaque() == y.opaque()
+    return (a instanceof Shape.ScalarOf x && b instanceof Shape.ScalarOf y)
+        ? (x.sort().equals(y.sort()) && x.opaque() == y.opaque())
         : a.getClass().equals(b.getClass());
   }
 

@@ -132,7 +132,7 @@ public final class CatalogProofs {
   /** Like {@link #firstOpen}, but uses fairness, and tries the obligations of liveness first. */
   public static Optional<String> firstOpenWithFairness(
       ProofObligations obligations, SmtSolver solver) throws InterruptedException {
-    Map<Obligation, ObligationOutcome> proved = new IdentityHashMap<>();
+    IdentityHashMap<Obligation, ObligationOutcome> proved = new IdentityHashMap<>();
     obligations.useFairness(solving(solver).briefAttempts(proved));
     AttemptPortfolio portfolio = new AttemptPortfolio(solver, 1, 0);
     for (Obligation obligation : obligations.all().reversed()) {

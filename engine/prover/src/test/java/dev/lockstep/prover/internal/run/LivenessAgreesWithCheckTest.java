@@ -81,7 +81,7 @@ final class LivenessAgreesWithCheckTest {
             Proof.of(ModuleTrees.parse(RandomLiveSpec.MODULE, List.of(directory), Map.of())),
             Set.of(),
             /* useContracts= */ true);
-    Map<Obligation, ObligationOutcome> known = new IdentityHashMap<>();
+    IdentityHashMap<Obligation, ObligationOutcome> known = new IdentityHashMap<>();
     // The cheapest attempt decides nearly all obligations of such small specs.
     obligations.useFairness(CatalogProofs.solving(solver).briefAttempts(known).subList(0, 1));
     AttemptPortfolio portfolio = new AttemptPortfolio(solver, 1, 0);
