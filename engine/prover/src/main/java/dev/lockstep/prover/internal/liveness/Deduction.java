@@ -84,19 +84,16 @@ record Deduction(TemporalClause clause, Term fact, List<Requirement> requirement
     return clause.prefix().forAll(fact);
   }
 
-  /**
-   * Returns the premises that establish the requirements.
-   *
-   * @param isTranslatable tests whether the prover can express a state predicate
-   */
-  List<Premise> premises(Suffix suffix, String property, Predicate<Term> isTranslatable) {
+  /** Returns the premises that establish the requirements. */
+  List<Premise> premises(Suffix suffix, LivenessGoal goal) {
     return requirements.stream()
-        .map(requirement -> premise(requirement, suffix, property, isTranslatable))
+        .map(requirement -> premise(requirement, suffix, goal))
         .toList();
   }
 
   private Premise premise(
-      Requirement requirement, Suffix suffix, String property, Predicate<Term> isTranslatable) {
+      Requirement requirement, Suffix suffix, LivenessGoal goal) {
+    String property = goal.name();
     Prefix prefix = clause.prefix();
     Term.Place place = clause.body().place();
     String source = "the formula at " + place;
@@ -117,9 +114,9 @@ record Deduction(TemporalClause clause, Term fact, List<Requirement> requirement
         // ENABLED examines the cases of this action alone, but it has to assign what the facts
         // read.
         Term possible =
-            TermSyntax.isAction(formula) ? enabled(and(formula, suffix.continues())) : formula;
+            TermSyntax.isAction(formula) ? enabled(and(formula, goal.historyOf(formula), suffix.continues())) : formula;
         Term inState = suffix.inEachState(prefix.forAll(not(possible)));
-        yield isTranslatable.test(inState)
+        yield goal.translator.canTranslate(inState)
             ? new Premise(source + " brings progress to " + property, inState, false, place)
             : new Premise(
                 "%s waiting, or brings progress to %s".formatted(source, property),

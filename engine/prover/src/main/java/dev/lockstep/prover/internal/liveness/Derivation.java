@@ -106,7 +106,7 @@ public final class Derivation {
     List<TemporalClause> fair =
         goal.deductions.stream()
             .map(Deduction::clause)
-            .filter(one -> one.form() == Form.WEAKLY_FAIR || one.form() == Form.STRONGLY_FAIR)
+            .filter(TemporalClause::isFairness)
             .distinct()
             .toList();
     Term reached = reached();
@@ -195,7 +195,7 @@ public final class Derivation {
     if (concluded.contains(deduction.conclusion())) {
       return false;
     }
-    List<Premise> needed = deduction.premises(suffix, name, goal.translator::canTranslate);
+    List<Premise> needed = deduction.premises(suffix, goal);
     for (Premise premise : needed) {
       if (!oracle.accepts(premise)) {
         return false;

@@ -35,13 +35,12 @@ public final class LivenessGoal {
   /**
    * The context of a theorem.
    *
-   * @param init the initial condition of the spec
-   * @param relations the next-state relations, which every obligation about a step assumes anyway
+   * @param relations the next-state relation, followed by those of the histories
    * @param earlier the liveness theorems that come earlier in the proof
    */
   public record Context(
       ModuleTree module,
-      Term init,
+      
       List<Term> relations,
       List<Term> earlier,
       Translator translator) {}
@@ -61,6 +60,7 @@ public final class LivenessGoal {
 
   private final List<String> names;
   private final Context context;
+  private final Optional<List<Term>> actions;
   private final Set<String> ignored = new LinkedHashSet<>();
 
   private LivenessGoal(String name, TemporalClause clause, ClauseReader reader, Context context) {
@@ -74,10 +74,11 @@ public final class LivenessGoal {
                 term ->
                     Rank.of(term, translator.elementsOf(clause.prefix().valuesOf(term)), reader));
     this.pending = hint("Pending");
+    this.actions = hint("Actions").map(LivenessGoal::items);
     this.trigger =
         switch (clause.form()) {
           case LEADS_TO -> Optional.of(clause.operands().getFirst());
-          case EVENTUALLY -> Optional.of(pending.isPresent() ? context.init() : TRUE);
+          case EVENTUALLY -> Optional.of(pending.isPresent() ? initialCondition() : TRUE);
           default -> Optional.empty();
         };
     if (pending.isPresent() && trigger.isEmpty()) {
@@ -163,6 +164,27 @@ public final class LivenessGoal {
     return List.copyOf(ignored);
   }
 
+  /**
+   * Returns the assignments to the history variables in a step of {@code <<A>>_v}. If the action is
+   * about the main spec, the step changes one of its variables, so no history stutters.
+   */
+  Term historyOf(Term action) {
+    List<Term> relations = context.relations();
+    boolean usesHistory =
+        TermSyntax.mentions(
+            action,
+            part ->
+                part instanceof Term.Variable variable
+                    && !TermSyntax.mentions(relations.getFirst(), variable.name()));
+    return usesHistory ? TRUE : Connectives.and(relations.subList(1, relations.size()));
+  }
+
+  /** Returns the premises that are not temporal, and are therefore about the initial state. */
+  private Term initialCondition() {
+    return Connectives.and(
+        clause.premises().stream().filter(one -> !TermSyntax.isTemporal(one)).toList());
+  }
+
   /** Returns a call of a hint. Each parameter stands for the bound name that it is named after. */
   private Optional<Term> hint(String suffix) {
     return names.stream()
@@ -174,6 +196,15 @@ public final class LivenessGoal {
                     hint,
                     hint.parameters().stream().map(one -> argument(hint, one.name())).toList(),
                     hint.body().place()));
+  }
+
+  private static List<Term> items(Term tuple) {
+    if (tuple instanceof Term.Call call) {
+      return items(Substitution.inline(call));
+    } else if (!TermSyntax.is(tuple, Operator.TUPLE)) {
+      throw new TranslationException(tuple.place(), "list the actions as <<A, B>>.");
+    }
+    return TermSyntax.parts(tuple);
   }
 
   private Term argument(Definition hint, String parameter) {
@@ -216,7 +247,7 @@ public final class LivenessGoal {
   }
 
   private void add(TemporalClause known, boolean isPremise) {
-    if (!TermSyntax.isTemporal(known.body()) || isNextStateRelation(known)) {
+    if (!TermSyntax.isTemporal(known.body()) || isNextStateRelation(known) || isPassedOver(known)) {
       return;
     }
     List<Deduction> found = Deduction.from(known);
@@ -229,6 +260,17 @@ public final class LivenessGoal {
     } else if (isPremise) {
       ignored.add(known.body().place().toString());
     }
+  }
+
+  /** Returns whether a clause is fairness of an action that the hint does not list. */
+  private boolean isPassedOver(TemporalClause known) {
+    return known.isFairness()
+        && actions.isPresent()
+        && actions.get().stream()
+            .noneMatch(
+                listed ->
+                    FairnessAnalysis.areSame(
+                        listed, TermSyntax.operand(known.lastOperand(), 0), context.module()));
   }
 
   private boolean isNextStateRelation(TemporalClause known) {

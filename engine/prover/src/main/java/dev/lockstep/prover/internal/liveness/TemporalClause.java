@@ -38,6 +38,10 @@ record TemporalClause(
     OTHER
   }
 
+  boolean isFairness() {
+    return form == Form.WEAKLY_FAIR || form == Form.STRONGLY_FAIR;
+  }
+
   Term lastOperand() {
     return operands.getLast();
   }

@@ -98,7 +98,6 @@ public final class LivenessObligations implements LivenessGoal.Translator {
       LivenessGoal.Context context =
           new LivenessGoal.Context(
               proof.module(),
-              Terms.and(specs.stream().flatMap(spec -> spec.init().stream()).toList()),
               specs.stream().map(Specification::next).toList(),
               List.copyOf(earlier),
               this);

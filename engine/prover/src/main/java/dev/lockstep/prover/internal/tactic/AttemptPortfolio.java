@@ -49,7 +49,7 @@ public final class AttemptPortfolio {
           new SolverAttempt(ALL, TriggerStrategy.SOLVER, 6, AxiomSchemas.Strength.ALL, 600));
 
   private static final List<SolverAttempt> BRIEF =
-      List.of(new SolverAttempt(HINTED, TriggerStrategy.SOLVER, 4, BASIC, 60));
+      List.of(new SolverAttempt(HINTED, TriggerStrategy.SOLVER, 4, BASIC, 60), WHOLE.getFirst());
 
   /** The attempt that includes all hypotheses. */
   static final SolverAttempt LAST = PARTS.getLast();
