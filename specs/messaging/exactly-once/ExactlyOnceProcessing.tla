@@ -236,7 +236,7 @@ Next ==
 (* executing a request, unless it crashes. Nothing is assumed about how    *)
 (* often the server crashes.                                               *)
 (***************************************************************************)
-Numbers == Nat
+Numbers == Nat \ {0}
 
 RcvRequestOf(n)  == \E m \in msgs : m.number = n /\ (Begin(m) \/ Respond(m))
 RcvResponseOf(n) == \E m \in msgs : m.number = n /\ Receive(m)

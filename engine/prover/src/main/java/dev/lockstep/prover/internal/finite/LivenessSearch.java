@@ -1,5 +1,6 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.Theorem;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Model checks the liveness theorems that have the same premises. It gives the model checker the
@@ -46,7 +48,8 @@ record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claim
    * Searches a model for a fair behaviour that violates a claim. The result is empty if the
    * constants do not satisfy the premises.
    *
-   * @throws SpecException if the model checker cannot evaluate the spec or a claim
+   * @throws SpecException if the model checker cannot evaluate the spec or a claim, or if no run is
+   *     fair
    */
   Optional<ModelCheckResult> run(SmallModelConfig config)
       throws SpecException, InterruptedException {
@@ -56,6 +59,11 @@ record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claim
       }
       TlcModel.Search search = model.search(fairness, claims, MAX_STATES);
       Conclusion found = search.conclusion();
+      if (Stream.concat(found.reason().stream(), found.warnings().stream())
+          .anyMatch(one -> one.is(ResultCode.NO_FAIR_RUN))) {
+        throw new TranslationException(
+            group.place(), "no run of the small model is fair within its bounds.");
+      }
       return Optional.of(
           new ModelCheckResult(
               names(),

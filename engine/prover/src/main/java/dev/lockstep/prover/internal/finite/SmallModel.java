@@ -246,6 +246,7 @@ public final class SmallModel {
         last = check.isPresent() ? check : last;
       } catch (SpecException e) {
         problem = TheoremCrossCheck.readable(String.valueOf(e.getMessage()));
+        break;
       }
     }
     if (last.isEmpty()) {

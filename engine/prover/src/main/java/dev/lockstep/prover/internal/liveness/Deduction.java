@@ -10,7 +10,6 @@ import static dev.lockstep.prover.internal.liveness.Connectives.primed;
 import dev.lockstep.prover.internal.translation.TermSyntax;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * A way to derive a further fact about a {@link Suffix} from a temporal formula that is known to
@@ -86,13 +85,10 @@ record Deduction(TemporalClause clause, Term fact, List<Requirement> requirement
 
   /** Returns the premises that establish the requirements. */
   List<Premise> premises(Suffix suffix, LivenessGoal goal) {
-    return requirements.stream()
-        .map(requirement -> premise(requirement, suffix, goal))
-        .toList();
+    return requirements.stream().map(requirement -> premise(requirement, suffix, goal)).toList();
   }
 
-  private Premise premise(
-      Requirement requirement, Suffix suffix, LivenessGoal goal) {
+  private Premise premise(Requirement requirement, Suffix suffix, LivenessGoal goal) {
     String property = goal.name();
     Prefix prefix = clause.prefix();
     Term.Place place = clause.body().place();
@@ -114,7 +110,9 @@ record Deduction(TemporalClause clause, Term fact, List<Requirement> requirement
         // ENABLED examines the cases of this action alone, but it has to assign what the facts
         // read.
         Term possible =
-            TermSyntax.isAction(formula) ? enabled(and(formula, goal.historyOf(formula), suffix.continues())) : formula;
+            TermSyntax.isAction(formula)
+                ? enabled(and(formula, goal.historyOf(formula), suffix.continues()))
+                : formula;
         Term inState = suffix.inEachState(prefix.forAll(not(possible)));
         yield goal.translator.canTranslate(inState)
             ? new Premise(source + " brings progress to " + property, inState, false, place)

@@ -112,7 +112,9 @@ public final class Derivation {
     Term reached = reached();
     return List.of(
         inStates(
-            "Nothing fair is enabled in this state.",
+            goal.actions.isPresent()
+                ? "None of %sActions is enabled in this state.".formatted(name)
+                : "Nothing fair is enabled in this state.",
             implies(none(fair, Connectives::enabled), reached)),
         inSteps(
             goal.rank.isPresent()

@@ -39,11 +39,7 @@ public final class LivenessGoal {
    * @param earlier the liveness theorems that come earlier in the proof
    */
   public record Context(
-      ModuleTree module,
-      
-      List<Term> relations,
-      List<Term> earlier,
-      Translator translator) {}
+      ModuleTree module, List<Term> relations, List<Term> earlier, Translator translator) {}
 
   final TemporalClause clause;
   final Translator translator;
@@ -55,12 +51,14 @@ public final class LivenessGoal {
   /** The hint that holds from the trigger until the last operand holds. */
   final Optional<Term> pending;
 
+  /** The hint that lists the only fair actions to try. */
+  final Optional<List<Term>> actions;
+
   /** The deductions from the premises and earlier theorems, those about fewer instances first. */
   final List<Deduction> deductions = new ArrayList<>();
 
   private final List<String> names;
   private final Context context;
-  private final Optional<List<Term>> actions;
   private final Set<String> ignored = new LinkedHashSet<>();
 
   private LivenessGoal(String name, TemporalClause clause, ClauseReader reader, Context context) {
@@ -90,6 +88,13 @@ public final class LivenessGoal {
     }
     for (Term known : context.earlier()) {
       reader.read(known, this::instances).forEach(one -> add(one, false));
+    }
+    for (Term listed : actions.orElse(List.of())) {
+      if (deductions.stream().noneMatch(one -> isFairnessOf(listed, one.clause()))) {
+        throw new TranslationException(
+            listed.place(),
+            "no usable WF or SF has this action. Write it exactly as the spec does.");
+      }
     }
     deductions.sort(Comparator.comparingInt(Deduction::quantifiers));
   }
@@ -266,11 +271,13 @@ public final class LivenessGoal {
   private boolean isPassedOver(TemporalClause known) {
     return known.isFairness()
         && actions.isPresent()
-        && actions.get().stream()
-            .noneMatch(
-                listed ->
-                    FairnessAnalysis.areSame(
-                        listed, TermSyntax.operand(known.lastOperand(), 0), context.module()));
+        && actions.get().stream().noneMatch(listed -> isFairnessOf(listed, known));
+  }
+
+  private boolean isFairnessOf(Term action, TemporalClause known) {
+    return known.isFairness()
+        && FairnessAnalysis.areSame(
+            action, TermSyntax.operand(known.lastOperand(), 0), context.module());
   }
 
   private boolean isNextStateRelation(TemporalClause known) {

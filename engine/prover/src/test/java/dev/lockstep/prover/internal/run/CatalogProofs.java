@@ -11,7 +11,6 @@ import dev.lockstep.prover.internal.tactic.ObligationOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

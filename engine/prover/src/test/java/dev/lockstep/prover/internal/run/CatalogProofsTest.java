@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.catalog.internal.Breakable;
 import dev.lockstep.catalog.internal.PinnedProof;
 import dev.lockstep.catalog.internal.SpecFiles;
+import dev.lockstep.common.internal.result.Diagnostic;
+import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
@@ -12,6 +14,7 @@ import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
 import dev.lockstep.tlc.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -27,7 +30,7 @@ final class CatalogProofsTest {
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#toProve")
   void the_theorems_are_proved(String protocol) throws Exception {
     try (SpecFiles files = CatalogProofs.files(protocol)) {
-      assertProved(ProofSource.of(files));
+      assertProved(ProofSource.of(files), List.of());
     }
   }
 
@@ -35,11 +38,16 @@ final class CatalogProofsTest {
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#livenessToProve")
   void liveness_is_proved(String protocol) throws Exception {
     try (SpecFiles files = CatalogProofs.files(protocol)) {
-      assertProved(ProofSource.ofLiveness(files).orElseThrow());
+      // The clock of a durable promise never stops in a fair run, so no finite model has one.
+      assertProved(
+          ProofSource.ofLiveness(files).orElseThrow(),
+          protocol.equals("durable-promise")
+              ? List.of(ResultCode.INCOMPLETE_CROSS_CHECK)
+              : List.of());
     }
   }
 
-  private static void assertProved(ProofSource source) throws Exception {
+  private static void assertProved(ProofSource source, List<ResultCode> warnings) throws Exception {
     try (SmtSolver solver = SmtSolver.bundled()) {
       ProofFindings result =
           new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {}).result();
@@ -47,7 +55,7 @@ final class CatalogProofsTest {
       assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();
       assertThat(result.disagreement()).isEmpty();
       assertThat(result.verdict()).as("%s", result.notes()).isEqualTo(Verdict.HOLDS);
-      assertThat(result.warnings()).isEmpty();
+      assertThat(result.warnings()).extracting(Diagnostic::code).isEqualTo(warnings);
       assertThat(result.modelChecks()).isNotEmpty();
     }
   }
