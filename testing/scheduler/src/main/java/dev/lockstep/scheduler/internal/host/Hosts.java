@@ -38,6 +38,10 @@ public final class Hosts {
 
   /** Frees what the run has left behind. A real thread calls this method after the run. */
   public static void end() {
+    if (current == null) {
+      // The run has failed before it began, and its result has the reason.
+      return;
+    }
     current().loaders.takeBack(true);
     for (Host host : current().hosts) {
       host.disk().close();
