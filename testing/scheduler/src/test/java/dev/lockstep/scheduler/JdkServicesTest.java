@@ -38,11 +38,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import javax.management.Attribute;
 import javax.management.MBeanFeatureInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -219,6 +221,30 @@ class JdkServicesTest {
     boolean wasVerbose = memory.isVerbose();
     memory.setVerbose(true);
     return seen + " " + wasVerbose + memory.isVerbose() + memory.getHeapMemoryUsage();
+  }
+
+  /** Reading the certificates creates a logger of the JDK, but only once in a JVM. */
+  @Test
+  @Tag("long")
+  void the_first_use_of_tls_in_a_jvm_creates_no_further_thread() {
+    Scenarios.Script script =
+        hosts -> {
+          // After this, the JDK no longer postpones the creation of its own loggers.
+          hosts.add("n1").start(Command.idle("one")).call(() -> Logger.getLogger("a").getName());
+          return hosts.add("n2").start(Command.idle("two")).call(JdkServicesTest::idAfterTls);
+        };
+    try (ScheduledJvm jvm = Scenarios.newJvm()) {
+      RunOptions options = RunOptions.forLibrary(1);
+      ClassLoader loader = getClass().getClassLoader();
+      Object first = jvm.run(Scenarios.ScriptTask.class, script, options).output(loader);
+      assertThat(jvm.run(Scenarios.ScriptTask.class, script, options).output(loader))
+          .isEqualTo(first);
+    }
+  }
+
+  private static long idAfterTls() throws Exception {
+    SSLContext.getDefault();
+    return new Thread(() -> {}).threadId();
   }
 
   @Test

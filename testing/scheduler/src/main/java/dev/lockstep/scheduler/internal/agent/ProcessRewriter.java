@@ -93,6 +93,7 @@ public final class ProcessRewriter implements ClassFileTransformer {
   private static final List<String> REAL =
       List.of(
           "java/lang/invoke/MethodHandles$Lookup.canBeCached",
+          "jdk/internal/logger/LazyLoggers.getLazyLogger",
           "jdk/internal/logger/LazyLoggers$LazyLoggerAccessor.createLogger");
 
   private static final String PROXY_BUILDER = "java/lang/reflect/Proxy$ProxyBuilder";
