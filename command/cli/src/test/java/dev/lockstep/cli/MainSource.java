@@ -37,7 +37,7 @@ record MainSource(String module, String packageName, String simpleName, String c
         .matcher(read(ROOT.resolve("pom.xml")))
         .results()
         .map(found -> found.group(1))
-        .filter(module -> !module.equals("benchmarks") && !module.equals("examples"))
+        .filter(module -> !module.equals("benchmarks") && !module.startsWith("examples"))
         .distinct();
   }
 
