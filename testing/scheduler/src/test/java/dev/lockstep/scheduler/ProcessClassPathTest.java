@@ -73,7 +73,8 @@ class ProcessClassPathTest {
   }
 
   private static String describeRelease() throws Exception {
-    var release = (Supplier<?>) Class.forName(NAME).getDeclaredConstructor().newInstance();
+    Supplier<?> release =
+        Class.forName(NAME).asSubclass(Supplier.class).getDeclaredConstructor().newInstance();
     try (InputStream in = ClassLoader.getSystemResourceAsStream("META-INF/MANIFEST.MF")) {
       return release.get() + " " + new String(in.readAllBytes(), UTF_8).equals("!");
     }
