@@ -16,6 +16,8 @@
 (* rounds. The solver needs an induction for it, so each round is a step   *)
 (* here.                                                                   *)
 (***************************************************************************)
+\* As in all proofs of the catalog, the lemmas are about reachable states. If
+\* `lockstep prove` is given this file by its path, it warns about that.
 EXTENDS Integers, Sequences, FiniteSets
 
 CONSTANTS
@@ -23,12 +25,13 @@ CONSTANTS
   Table,                    \* Table[op][s]: the outcome of op in state s, which defines the object
   Rank,                     \* Rank[c]: a number from 1 to Size that no other client has
   Size,
+  Limit,                    \* a bound on all positions, which TLC needs. Each finite run has one
   Prophecy                  \* Prophecy[c][n]: the point of the nth operation of c. It is -1 if
                             \* that operation gets a settled place, or no answer
 
 ASSUME IsFiniteSet(Client) /\ Initial \in State
 ASSUME Table \in [Operation -> [State -> [state : State, answer : Reply]]]
-ASSUME Size \in Nat /\ Rank \in [Client -> 1..Size]
+ASSUME Size \in Nat /\ Limit \in Nat /\ Rank \in [Client -> 1..Size]
 ASSUME \A c, d \in Client : Rank[c] = Rank[d] => c = d
 ASSUME Prophecy \in [Client -> Seq(Int)]
 
@@ -69,13 +72,10 @@ Init ==
   /\ answers = [c \in Client |-> 0]
   /\ witness \in L!Untouched
 
-\* O!Next has the same sets. Their names here let TLC replace them with finite ones.
-Orders   == Seq(State)
-Position == Nat
-
 Step ==
   /\ IsReady
-  /\ states' \in Orders /\ place' \in [Client -> Position] /\ point' \in [Client -> Position]
+  /\ states' \in {some \in Seq(State) : Len(some) <= Limit}
+  /\ place' \in [Client -> 0..Limit] /\ point' \in [Client -> 0..Limit]
   /\ O!Next /\ O!IsOrdered'
 
 \* The three cases of O!Next. The conjuncts before Step spare TLC most of its search.
@@ -235,7 +235,4 @@ Flag ==
 
 OneRank == [c1 |-> 1]
 Guesses == [c1 |-> <<0, -1, 1>>]
-
-ShortOrders  == {<<>>} \cup {<<s>> : s \in State}
-FewPositions == 0..1
 =============================================================================

@@ -224,7 +224,8 @@ StoredHasPlace ==
 
 WritesAreOrdered == Ordered!IsOrdered
 
-WritesAreOrderedUses == <<AnswersIncludeWrites, OnlyRequestsAreSent, OwnerHasSettled, StoredHasPlace>>
+WritesAreOrderedUses ==
+  <<AnswersIncludeWrites, OnlyRequestsAreSent, OwnerHasSettled, StoredHasPlace>>
 
 OrderedObjectSpec == Ordered!Spec
 

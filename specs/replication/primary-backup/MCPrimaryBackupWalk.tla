@@ -7,8 +7,8 @@
 EXTENDS MCPrimaryBackupFree, PrimaryBackupProof
 
 ProofSpec ==
-  /\ Init /\ PastInit
-  /\ [][Next /\ PastNext]_<<vars, pastVars>>
+  /\ Init /\ PastInit /\ RequestInit
+  /\ [][Next /\ PastNext /\ UNCHANGED requestVars]_<<vars, pastVars, requestVars>>
 
 \* The epochs and log indexes that these models can reach. Both sets go one
 \* beyond the bounds, because TLC also checks the step that exceeds the bounds.

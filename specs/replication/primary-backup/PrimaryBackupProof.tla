@@ -14,6 +14,9 @@
 (*    the log of a primary of an epoch after e.                            *)
 (* 4. In both cases the node has the answered entry, and no primary makes  *)
 (*    the node drop it.                                                    *)
+(*                                                                         *)
+(* Part 5 concludes that the clients see a behaviour of OrderedObject,     *)
+(* which OrderedObjectProof shows to be linearizable.                      *)
 (***************************************************************************)
 EXTENDS PrimaryBackupInvariants
 
@@ -27,9 +30,30 @@ VARIABLES
   group,                    \* the pairs <<e, n>> where n was a member or was proposed in epoch e
   held,                     \* the triples <<n, e, i>> where n had an entry at index i in epoch e
   copiedIn,                 \* copiedIn[n]: the epoch of n's last confirmation
-  answeredIn                \* answeredIn[n]: the epoch of n's last answer
+  answeredIn,               \* answeredIn[n]: the epoch of n's last answer
+  answered,                 \* the log up to the highest index that any node has answered
+  asked,                    \* asked[c]: a set with the operation of request c, while it is pending
+  since,                    \* since[c]: the highest answered index when request c was made
+  told                      \* told[c]: the answer to request c
 
-pastVars == <<primaryOf, epochLog, group, held, copiedIn, answeredIn>>
+pastVars    == <<primaryOf, epochLog, group, held, copiedIn, answeredIn>>
+requestVars == <<answered, asked, since, told>>
+
+settled == Len(answered)
+
+Objects == INSTANCE SequentialObjects
+
+\* Each request counts as a client of its own. It is named after the epoch and the
+\* index of its entry.
+Request == Epoch \X Index
+
+OperationOf(entry) == IF entry.value = Nil THEN Objects!Get ELSE Objects!Put(entry.value)
+
+\* Whether a request is made in this step, and whether it is answered.
+IsTaken(e, i) ==
+  LET n == primaryOf[e] IN EpochOf(n) = e /\ i \in waiting'[n] /\ i \notin waiting[n]
+IsAnswered(e, i) ==
+  LET n == primaryOf[e] IN commit'[n] > commit[n] /\ i = commit'[n] /\ log[n][i].epoch = e
 
 PastInit ==
   /\ primaryOf = [e \in Epoch |-> First]
@@ -38,6 +62,12 @@ PastInit ==
   /\ held = {}
   /\ copiedIn = [n \in Node |-> 1]
   /\ answeredIn = [n \in Node |-> 1]
+
+RequestInit ==
+  /\ answered = <<>>
+  /\ asked = [c \in Request |-> {}]
+  /\ since = [c \in Request |-> 0]
+  /\ told = [c \in Request |-> Nil]
 
 PastNext ==
   LET advances == view'.epoch # view.epoch
@@ -59,7 +89,20 @@ PastNext ==
       /\ answeredIn' = [n \in Node |->
            IF commit'[n] > commit[n] THEN EpochOf(n) ELSE answeredIn[n]]
 
-Past == PastInit /\ [][PastNext]_<<vars, pastVars>>
+RequestNext ==
+  LET raises(n) == commit'[n] > commit[n] /\ commit'[n] > settled
+  IN  /\ answered' =
+           IF \E n \in Node : raises(n)
+           THEN LET n == CHOOSE k \in Node : raises(k) IN SubSeq(log[n], 1, commit'[n])
+           ELSE answered
+      /\ asked' = [c \in Request |->
+           IF IsTaken(c[1], c[2]) THEN {OperationOf(log'[primaryOf[c[1]]][c[2]])}
+           ELSE IF IsAnswered(c[1], c[2]) THEN {} ELSE asked[c]]
+      /\ since' = [c \in Request |-> IF IsTaken(c[1], c[2]) THEN settled ELSE since[c]]
+      /\ told' = [c \in Request |->
+           IF IsAnswered(c[1], c[2]) THEN Result(primaryOf[c[1]], c[2]) ELSE told[c]]
+
+Past == PastInit /\ RequestInit /\ [][PastNext /\ RequestNext]_<<vars, pastVars, requestVars>>
 
 View == [epoch : Epoch, primary : Node, backups : SUBSET Node]
 
@@ -76,6 +119,11 @@ PastTypeOK ==
   /\ held \subseteq Node \X Epoch \X Index
   /\ copiedIn \in [Node -> Epoch]
   /\ answeredIn \in [Node -> Epoch]
+
+RequestTypeOK ==
+  /\ answered \in Seq(Entry) /\ since \in [Request -> 0..settled]
+  /\ asked \in [Request -> SUBSET [kind : {"get", "put"}, val : Value \cup {Nil}]]
+  /\ told \in [Request -> Value \cup {Nil}]
 
 -----------------------------------------------------------------------------
 \* 1. An epoch has one primary and one log.
@@ -276,6 +324,150 @@ LEMMA AnsweredIsAnswerable /\ PastIsRecorded /\ HeldIsKept /\ AnswerableIsSent
 CommitsAreFinalUses == <<WaitingIsUncommitted, AnsweredIsSent>>
 
 THEOREM Spec /\ Past => []WaitingIsUncommitted /\ CommitsAreFinal /\ NoRequestDropped
+
+-----------------------------------------------------------------------------
+\* 5. The synchronous register is linearizable.
+
+\* The operations take effect in the order of the current primary's log.
+Order == log[view.primary]
+
+StateAfter(l, i) == IF ValueAfter(l, i) = Nil THEN <<>> ELSE <<ValueAfter(l, i)>>
+
+HasPlace(e, i) == asked[e, i] # {} /\ since[e, i] < i /\ i <= Len(Order) /\ Order[i].epoch = e
+
+Place == [c \in Request |-> IF HasPlace(c[1], c[2]) THEN c[2] ELSE 0]
+
+Ordered == INSTANCE OrderedObject WITH
+  Client <- Request, Operation <- {Objects!Get} \cup {Objects!Put(v) : v \in Value},
+  Reply <- Value \cup {Nil}, State <- Seq(Value), Initial <- <<>>, Apply <- Objects!Register,
+  states <- [i \in DOMAIN Order |-> StateAfter(Order, i)],
+  point <- [c \in Request |-> 0],
+  place <- Place
+
+\* An entry is first in the log of its own epoch, and so is each request.
+EntriesAreOriginal ==
+  /\ \A e \in Epoch : \A i \in DOMAIN epochLog[e] :
+       LET entry == epochLog[e][i]
+       IN  /\ entry.epoch \in Epoch
+           /\ i <= Len(epochLog[entry.epoch]) /\ epochLog[entry.epoch][i] = entry
+  /\ \A e \in Epoch, i \in Index : asked[e, i] # {} =>
+       /\ i <= Len(epochLog[e]) /\ epochLog[e][i].epoch = e
+       /\ asked[e, i] = {OperationOf(epochLog[e][i])}
+
+EntriesAreOriginalUses ==
+  <<ViewsAreIssued, PrimaryHasEpochLog, LogsAreCopies, WaitingIsUncommitted>>
+
+\* A request is pending while its primary waits, and while its index is higher
+\* than all that were answered.
+EntriesArePending ==
+  /\ \A e \in Epoch : \A i \in DOMAIN epochLog[e] :
+       epochLog[e][i].epoch = e /\ i > settled => asked[e, i] # {}
+  /\ \A n \in Node : \A i \in waiting[n] :
+       log[n][i].epoch \in Epoch /\ primaryOf[log[n][i].epoch] = n /\ asked[log[n][i].epoch, i] # {}
+
+EntriesArePendingUses ==
+  <<ViewsAreIssued, OnlyPrimariesAnswer, PrimaryHasEpochLog, LogsAreCopies, WaitingIsUncommitted,
+    EntriesAreOriginal>>
+
+\* The node that has answered the highest index keeps the entries up to it, and so
+\* the current primary has them too.
+AnsweredIsCommitted ==
+  /\ \A n \in Node : commit[n] <= settled
+  /\ \E n \in Node : commit[n] = settled /\ Agree(log[n], answered, settled)
+
+AnsweredIsCommittedUses == <<WaitingIsUncommitted, AnsweredIsSent>>
+
+OrderHasAnswered == Synchronous => Agree(Order, answered, settled)
+
+LEMMA MembersInSync /\ AnsweredIsCommitted => OrderHasAnswered
+
+OrderHasCommits == Synchronous => \A n \in Node : Agree(Order, log[n], commit[n])
+
+LEMMA MembersInSync => OrderHasCommits
+
+\* A deposed primary may take a request at an index that is already answered. The
+\* answered entry is then from another epoch.
+LateRequestsAreLost ==
+  \A e \in Epoch, i \in Index : asked[e, i] # {} /\ i <= since[e, i] => answered[i].epoch # e
+
+\* The answered entries are in the log of some epoch.
+AnsweredAreOriginal ==
+  \A i \in DOMAIN answered : answered[i].epoch \in Epoch /\ i <= Len(epochLog[answered[i].epoch])
+
+LEMMA LogsAreCopies /\ EntriesAreOriginal /\ AnsweredIsCommitted => AnsweredAreOriginal
+
+LateRequestsAreLostUses ==
+  <<ViewsAreIssued, PrimaryHasEpochLog, AnsweredAreOriginal, OrderHasAnswered, OrderHasCommits'>>
+
+\* Each entry of the order belongs to a request.
+OrderIsRequested ==
+  \A i \in DOMAIN Order :
+    /\ Order[i].epoch \in Epoch
+    /\ i > settled => HasPlace(Order[i].epoch, i)
+    /\ \A op \in asked[Order[i].epoch, i] : op = OperationOf(Order[i])
+
+LEMMA RequestTypeOK /\ LogsAreCopies /\ EntriesAreOriginal /\ EntriesArePending => OrderIsRequested
+
+\* A write sets the value, and a read keeps it.
+EntriesAreApplied ==
+  \A i \in DOMAIN Order :
+    ValueAfter(Order, i) = IF Order[i].value = Nil THEN ValueAfter(Order, i - 1) ELSE Order[i].value
+
+LEMMA TypeOK => EntriesAreApplied
+
+\* This is Ordered!IsOrdered, but it names the request of each position, which the
+\* solver does not find.
+RequestsAreOrdered ==
+  Synchronous =>
+    /\ settled <= Len(Order)
+    /\ \A i \in DOMAIN Order : i > settled =>
+         Order[i].epoch \in Epoch /\ HasPlace(Order[i].epoch, i)
+    /\ Ordered!PlacesFit
+
+LEMMA OrderHasAnswered /\ OrderIsRequested /\ EntriesAreApplied => RequestsAreOrdered
+
+\* The request that a node answers is pending.
+EndsRequest ==
+  \A n \in Node : commit'[n] > commit[n] =>
+    LET c == <<log[n][commit'[n]].epoch, commit'[n]>>
+    IN  c \in Request /\ primaryOf[c[1]] = n /\ Ordered!Ends(c)
+
+AnswersEndRequests == [][EndsRequest]_commit
+
+AnswersEndRequestsUses == <<EntriesArePending>>
+
+\* The node has the same entries as the order, up to the one that it answers.
+AnswersInOrder ==
+  \A e \in Epoch, i \in Index : IsAnswered(e, i) =>
+    /\ HasPlace(e, i) /\ Order[i] = log[primaryOf[e]][i]
+    /\ told'[e, i] = IF Order[i].value = Nil THEN ValueAfter(Order, i - 1) ELSE Nil
+
+AnswersFollowOrder == [][AnswersInOrder]_commit
+
+AnswersFollowOrderUses ==
+  <<EntriesArePending, LateRequestsAreLost, OrderHasAnswered, OrderHasCommits'>>
+
+\* A read returns the value before its place.
+PlacesGiveAnswers ==
+  \A c \in Request : HasPlace(c[1], c[2]) => \A op \in asked[c] :
+    Ordered!Outcome(op, Place[c] - 1).answer =
+      IF Order[c[2]].value = Nil THEN ValueAfter(Order, c[2] - 1) ELSE Nil
+
+LEMMA OrderIsRequested => PlacesGiveAnswers
+
+\* This implies Ordered!Spec.
+OrderedObjectSafety == Ordered!Init /\ [][Ordered!Next]_(Ordered!vars) /\ []RequestsAreOrdered
+
+OrderedObjectSafetyUses ==
+  <<EndsRequest, AnswersInOrder, PlacesGiveAnswers, ViewsAreIssued, PrimaryHasEpochLog,
+    WaitingIsUncommitted, EntriesAreOriginal, EntriesArePending, OrderHasAnswered,
+    LateRequestsAreLost, OrderIsRequested, OrderHasAnswered', OrderHasCommits'>>
+
+THEOREM Spec /\ Past /\ Synchronous =>
+  /\ [](/\ RequestTypeOK /\ EntriesAreOriginal /\ EntriesArePending /\ AnsweredIsCommitted
+        /\ OrderHasAnswered /\ OrderHasCommits /\ AnsweredAreOriginal /\ LateRequestsAreLost
+        /\ OrderIsRequested /\ EntriesAreApplied /\ PlacesGiveAnswers)
+  /\ AnswersEndRequests /\ AnswersFollowOrder /\ OrderedObjectSafety
 
 \* Bounds the behaviours on which TLC checks these invariants, so that epochs
 \* and indexes stay within the finite sets of numbers that TLC uses.

@@ -53,10 +53,11 @@ THEOREM Spec =>
 LastWriter(k, time) ==
   {u \in Committed :
      /\ k \in writes[u] /\ commitTime[u] <= time
-     /\ \A w \in Committed : k \in writes[w] /\ commitTime[w] <= time => commitTime[w] <= commitTime[u]}
+     /\ \A w \in Committed :
+          k \in writes[w] /\ commitTime[w] <= time => commitTime[w] <= commitTime[u]}
 
-Stored    == [k \in Key |-> LastWriter(k, clock)]
-Copies    == [t \in Txn |-> [k \in Key |-> IF t \in Open THEN LastWriter(k, snapshot[t]) ELSE {}]]
+Stored == [k \in Key |-> LastWriter(k, clock)]
+Copies == [t \in Txn |-> [k \in Key |-> IF t \in Open THEN LastWriter(k, snapshot[t]) ELSE {}]]
 
 \* Stored and Copies are the expressions that SS substitutes for `store` and `copy`.
 StoredIsLatest == \A k \in Key : Stored[k] = ValueOf(k, Latest(k).from)

@@ -32,6 +32,7 @@ public final class CatalogProofs {
    */
   private static final Set<String> SLOW =
       Set.of(
+          "cap-register",
           "shard-migration",
           "durable-execution",
           "session-guarantees",

@@ -12,9 +12,12 @@ import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.SpecSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -68,6 +71,34 @@ final class CatalogProofsTest {
       assertThat(PinnedProof.of(CatalogProofs.CATALOG, files.protocol()))
           .as("`./lockstep pin %s` writes it", protocol)
           .contains(ProofStatements.summary(files, Breakable.of(files)));
+    }
+  }
+
+  /** The proofs of the stores end at OrderedObject. One of them also checks the step from there. */
+  static Stream<String> storeWithOrderedObject() {
+    return CatalogProofs.onlyIfLong().filter("cap-register"::equals);
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("storeWithOrderedObject")
+  void an_ordered_object_is_linearizable(String protocol) throws Exception {
+    try (SpecFiles files = CatalogProofs.files(protocol);
+        SmtSolver solver = SmtSolver.bundled()) {
+      String config = "OrderedObjectProof.cfg";
+      SpecSource spec =
+          new SpecSource(
+              "OrderedObjectProof",
+              List.of(files.directory()),
+              config,
+              Files.readString(Path.of("../../specs/consistency", config)));
+      ProofSource source = new ProofSource(spec, Map.of(), Optional.of("OrderedObject"), List.of());
+      ProofFindings result =
+          new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {})
+              .result();
+
+      assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();
+      assertThat(result.verdict()).as("%s", result.notes()).isEqualTo(Verdict.HOLDS);
+      assertThat(result.warnings()).isEmpty();
     }
   }
 
