@@ -82,15 +82,12 @@ final class CatalogProofsTest {
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("storeWithOrderedObject")
   void an_ordered_object_is_linearizable(String protocol) throws Exception {
-    try (SpecFiles files = CatalogProofs.files(protocol);
-        SmtSolver solver = SmtSolver.bundled()) {
-      String config = "OrderedObjectProof.cfg";
-      SpecSource spec =
-          new SpecSource(
-              "OrderedObjectProof",
-              List.of(files.directory()),
-              config,
-              Files.readString(Path.of("../../specs/consistency", config)));
+    Path chapter = Path.of("../../specs", CatalogProofs.CATALOG.protocol(protocol).chapter());
+    String config = "OrderedObjectProof.cfg";
+    SpecSource spec =
+        new SpecSource(
+            "OrderedObjectProof", List.of(chapter), config, Files.readString(chapter.resolve(config)));
+    try (SmtSolver solver = SmtSolver.bundled()) {
       ProofSource source = new ProofSource(spec, Map.of(), Optional.of("OrderedObject"), List.of());
       ProofFindings result =
           new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {})
