@@ -11,8 +11,8 @@ import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.ProofObligations;
 import dev.lockstep.prover.internal.solver.SmtSolver;
 import dev.lockstep.prover.internal.tactic.AttemptPortfolio;
-import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,12 +86,14 @@ final class CatalogProofsTest {
     String config = "OrderedObjectProof.cfg";
     SpecSource spec =
         new SpecSource(
-            "OrderedObjectProof", List.of(chapter), config, Files.readString(chapter.resolve(config)));
+            "OrderedObjectProof",
+            List.of(chapter),
+            config,
+            Files.readString(chapter.resolve(config)));
     try (SmtSolver solver = SmtSolver.bundled()) {
       ProofSource source = new ProofSource(spec, Map.of(), Optional.of("OrderedObject"), List.of());
       ProofFindings result =
-          new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {})
-              .result();
+          new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {}).result();
 
       assertThat(result.open()).extracting(open -> open.obligation().title()).isEmpty();
       assertThat(result.verdict()).as("%s", result.notes()).isEqualTo(Verdict.HOLDS);
