@@ -101,6 +101,15 @@ final class ProveLivenessTest {
 
   @Test
   @Tag("long")
+  void a_theorem_whose_fairness_no_run_satisfies_is_inconclusive() throws IOException {
+    CommandRun run = prove(RANK + "THEOREM Spec /\\ <>[](x < N) => []TypeOK /\\ Ends");
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(ExitCode.INCONCLUSIVE);
+    assertThat(run.out()).contains("no-fair-run");
+  }
+
+  @Test
+  @Tag("long")
   void a_premise_that_the_rule_cannot_use_is_named() throws IOException {
     assertThat(prove(RANK + "THEOREM Safe /\\ (WF_x(Up) \\/ SF_x(Up)) => []TypeOK /\\ Ends").out())
         .containsSubsequence("not proved", "cannot use the premise at My.tla:12:");

@@ -1,5 +1,7 @@
 package dev.lockstep.prover.internal.finite;
 
+import dev.lockstep.common.internal.result.Diagnostic;
+import java.util.function.Consumer;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
@@ -48,10 +50,10 @@ record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claim
    * Searches a model for a fair behaviour that violates a claim. The result is empty if the
    * constants do not satisfy the premises.
    *
-   * @throws SpecException if the model checker cannot evaluate the spec or a claim, or if no run is
+   * @throws SpecException if the model checker cannot evaluate the spec or a claim, or if no run within bounds is
    *     fair
    */
-  Optional<ModelCheckResult> run(SmallModelConfig config)
+  Optional<ModelCheckResult> run(SmallModelConfig config, Consumer<Diagnostic> warnings)
       throws SpecException, InterruptedException {
     try (TlcModel model = new TlcModel(config, group)) {
       if (!model.meetsPremises()) {
@@ -59,10 +61,17 @@ record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claim
       }
       TlcModel.Search search = model.search(fairness, claims, MAX_STATES);
       Conclusion found = search.conclusion();
+      boolean isBounded = model.isPartial() || !config.constraints().isEmpty();
       if (Stream.concat(found.reason().stream(), found.warnings().stream())
           .anyMatch(one -> one.is(ResultCode.NO_FAIR_RUN))) {
-        throw new TranslationException(
-            group.place(), "no run of the small model is fair within its bounds.");
+        if (isBounded) {
+          throw new TranslationException(
+              group.place(), "no run of the small model is fair within its bounds.");
+        }
+        warnings.accept(
+            ResultCode.NO_FAIR_RUN.with(
+                "No run of the small model satisfies the fairness of the theorem at %s, so any liveness property would hold."
+                    .formatted(group.place())));
       }
       return Optional.of(
           new ModelCheckResult(
@@ -70,9 +79,7 @@ record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claim
               model.constants(),
               config.replacedDefinitions(),
               (int) found.counts().distinct(),
-              found.verdict() == Verdict.HOLDS
-                  && !model.isPartial()
-                  && config.constraints().isEmpty(),
+              found.verdict() == Verdict.HOLDS && !isBounded,
               /* isOfLiveness= */ true,
               search.violation()));
     } catch (TranslationException beyondTlc) {

@@ -260,13 +260,13 @@ public final class SmallModel {
   private Optional<ModelCheckResult> crossCheck(LivenessSearch search, SmallModelConfig exact)
       throws SpecException, InterruptedException {
     try {
-      return search.run(exact);
+      return search.run(exact, warnings::add);
     } catch (SpecException beyondTlc) {
       if (given.replacedDefinitions().isEmpty()) {
         throw beyondTlc;
       }
       // A bound can take away the steps that bring progress, so a violation is no disagreement.
-      Optional<ModelCheckResult> check = search.run(exact.withDefinitionsOf(given));
+      Optional<ModelCheckResult> check = search.run(exact.withDefinitionsOf(given), warnings::add);
       Optional<ProofCounterexample> run = check.flatMap(ModelCheckResult::disagreement);
       if (run.isPresent()) {
         throw new SpecException(
@@ -290,7 +290,7 @@ public final class SmallModel {
         try {
           Optional<ProofCounterexample> found =
               config.isPresent() && tried.add(config.get())
-                  ? search.run(config.get()).flatMap(ModelCheckResult::disagreement)
+                  ? search.run(config.get(), _ -> {}).flatMap(ModelCheckResult::disagreement)
                   : Optional.empty();
           if (found.isPresent()) {
             return found;

@@ -189,7 +189,14 @@ final class WrongSpecsTest {
           mistake.put(spec, other);
         }
         if (tried.add(mistake)) {
-          statuses.put(twin.name(), attemptLiveness(files, right, twin, mistake));
+          ProofStatus status = attemptLiveness(files, right, twin, mistake);
+          if (status == ProofStatus.PROVED) {
+            // The mistake may harm only the variant of the protocol that the twin checks.
+            Map<String, String> variant = new TreeMap<>(variant(files, files.model(twin)));
+            variant.putAll(mistake);
+            status = attemptLiveness(files, right, twin, variant);
+          }
+          statuses.put(twin.name(), status);
         }
       }
     }
