@@ -179,8 +179,11 @@ final class WrongSpecsTest {
           continue;
         }
         Map<String, String> mistake = new TreeMap<>(mistake(files, twin));
-        if (Collections.disjoint(mistake.keySet(), defined)) {
-          assertThat(isOutsideTheorems(files, twin)).as(twin.name()).isTrue();
+        boolean hasMistake = !Collections.disjoint(mistake.keySet(), defined);
+        if (!hasMistake && !isOutsideTheorems(files, twin)) {
+          // A correct model has the same replacement, but checks other properties.
+          mistake.putAll(variant(files, files.model(twin)));
+        } else if (!hasMistake) {
           String spec = files.protocol().specification();
           String other = Configuration.of(files.model(twin)).names("SPECIFICATION").getFirst();
           if (other.equals(spec)) {
