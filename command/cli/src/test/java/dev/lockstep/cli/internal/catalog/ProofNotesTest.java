@@ -29,7 +29,7 @@ final class ProofNotesTest {
   void list_distinguishes_proved_properties_from_model_checked_ones() {
     assertThat(CommandRun.of("list", "2pc").out())
         .containsPattern("with a proof: TypeOK, .*OneDecision")
-        .containsPattern("only model checked: .*Termination");
+        .containsPattern("only model checked: .*AllCommit");
     assertThat(CommandRun.of("list", "paxos").out()).contains("(if NothingIsLost)");
     assertThat(CommandRun.of("list", "raft-node").out()).contains("no proof");
   }

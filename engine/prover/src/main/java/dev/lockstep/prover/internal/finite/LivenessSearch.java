@@ -1,7 +1,6 @@
 package dev.lockstep.prover.internal.finite;
 
 import dev.lockstep.common.internal.result.Diagnostic;
-import java.util.function.Consumer;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.prover.internal.proof.Claim;
 import dev.lockstep.prover.internal.proof.Proof;
@@ -14,6 +13,7 @@ import dev.lockstep.tlc.internal.term.Term;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,8 +50,8 @@ record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claim
    * Searches a model for a fair behaviour that violates a claim. The result is empty if the
    * constants do not satisfy the premises.
    *
-   * @throws SpecException if the model checker cannot evaluate the spec or a claim, or if no run within bounds is
-   *     fair
+   * @throws SpecException if the model checker cannot evaluate the spec or a claim, or if no run
+   *     within bounds is fair
    */
   Optional<ModelCheckResult> run(SmallModelConfig config, Consumer<Diagnostic> warnings)
       throws SpecException, InterruptedException {
