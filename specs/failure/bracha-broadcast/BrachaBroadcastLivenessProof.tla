@@ -7,7 +7,7 @@
 (***************************************************************************)
 EXTENDS BrachaBroadcastProof
 
-\* What the correct nodes have not done yet.
+\* The steps that the correct nodes have not taken yet.
 Undone ==
   <<{p \in Correct : ~ HasDelivered(p)},
     {p \in Correct : ~ ready[p]},

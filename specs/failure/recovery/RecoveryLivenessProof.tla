@@ -21,7 +21,7 @@ Remaining ==
 
 Has(types) == \E m \in InFlight : m.type \in types
 
-\* How far the current step is from its end, if no attempt fails any more.
+\* The distance of the current step from its end, if no attempt fails any more.
 Stage == CASE phase = "new"                   -> 4
            [] Has({"Execute", "Compensate"})  -> 2
            [] attempt # 0                     -> 1
