@@ -56,8 +56,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "A proof is a TLA+ module that extends the spec, and has theorems such as THEOREM Spec =>"
           + " [](TypeOK /\\ Inv). An SMT solver checks that the invariants hold initially, and that"
-          + " every action preserves them. Action properties and refinement can also be proved."
-          + " Liveness and the correctness of code cannot.",
+          + " every action preserves them. Action properties, refinement and liveness can also be"
+          + " proved, but the correctness of code cannot.",
       "If the proof fails, the verdict is inconclusive; usually an invariant is missing. The"
           + " verdict is violated only if a counterexample from an initial state is found. An"
           + " optional configuration gives small values of the constants for that search.",

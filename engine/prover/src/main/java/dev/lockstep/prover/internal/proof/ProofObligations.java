@@ -20,7 +20,9 @@ import dev.lockstep.tlc.internal.term.Definition;
 import dev.lockstep.tlc.internal.term.Operator;
 import dev.lockstep.tlc.internal.term.Term;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,7 +50,8 @@ public final class ProofObligations {
   private final LivenessObligations liveness;
   private List<Obligation> ofLiveness = List.of();
   private final List<String> lemmaGuesses = new ArrayList<>();
-  private final List<String> contractSubjects = new ArrayList<>();
+  private final Set<Contracts.Check> contractChecks =
+      Collections.newSetFromMap(new IdentityHashMap<>());
 
   private ProofObligations(Proof proof, SymbolicConstants unknowns, boolean useContracts) {
     this.proof = proof;
@@ -99,6 +102,10 @@ public final class ProofObligations {
    */
   public void useFairness(List<LivenessObligations.Attempt> attempts) throws InterruptedException {
     ofLiveness = liveness.derive(attempts);
+    // A fairness condition may be the only caller of an operator that has a contract.
+    newContractObligations().stream()
+        .filter(obligation -> !obligation.goal().isTrue())
+        .forEach(obligation -> all.add(completed(obligation)));
   }
 
   public LivenessObligations liveness() {
@@ -126,7 +133,9 @@ public final class ProofObligations {
 
   /** Returns the subjects of the obligations that justify the calls of operators with contracts. */
   public Set<String> contractSubjects() {
-    return Set.copyOf(contractSubjects);
+    return contractChecks.stream()
+        .map(Contracts.Check::subject)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private ProofObligations collect() {
@@ -152,16 +161,23 @@ public final class ProofObligations {
     }
     proof.sideLemmas().forEach(this::addObligations);
     collectLiveness();
-    for (Contracts.Check check : contracts.checks()) {
-      contractSubjects.add(check.subject());
-      addRequirements(
-          check.subject(),
-          new Hypotheses(assumptions, TRUE, check.near(), check.hinted(), List.of()),
-          check.requirements());
-    }
+    all.addAll(newContractObligations());
     all.removeIf(obligation -> obligation.goal().isTrue());
     all.replaceAll(this::completed);
     return this;
+  }
+
+  /** Returns the obligations that justify the calls of contracts since the last time. */
+  private List<Obligation> newContractObligations() {
+    List<Obligation> found = new ArrayList<>();
+    for (Contracts.Check check : contracts.checks()) {
+      if (contractChecks.add(check)) {
+        Hypotheses given =
+            new Hypotheses(assumptions, TRUE, check.near(), check.hinted(), List.of());
+        check.requirements().forEach(one -> found.add(Obligation.of(one, check.subject(), given)));
+      }
+    }
+    return found;
   }
 
   private void collectLiveness() {
@@ -170,7 +186,7 @@ public final class ProofObligations {
       liveness.add(theorem, earlier, names -> assumedForLiveness(theorem, names));
     }
     try {
-      useFairness(List.of());
+      ofLiveness = liveness.derive(List.of());
     } catch (InterruptedException e) {
       throw new IllegalStateException("only an attempt can be interrupted", e);
     }
