@@ -3,10 +3,14 @@
 /the faults have ended/ { ended = $1 }
 
 # A leader still retries on the same connection, long after the faults.
-ended && $1 > ended + 20 && previous ~ /Failed to appendEntries/ && /TimeoutIOException/ { found["RATIS-2329"] = 1 }
+ended && $1 > ended + 20 && previous ~ /Failed to appendEntries/ && /TimeoutIOException/ { timedOut = 1 }
+ended && $1 > ended + 20 && /NettyRpcProxy - Still have .* requests outstanding/ { reconnected = 1 }
 
 /'term' not found in properties: [{][}]/ { found["empty-raft-meta"] = 1 }
 
 { previous = $0 }
 
-END { for (bug in found) print bug }
+END {
+  if (timedOut && !reconnected) found["RATIS-2329"] = 1
+  for (bug in found) print bug
+}
