@@ -149,7 +149,8 @@ public final class Walk<S> {
     S state = start;
     while (path.size() < length) {
       ActionCall call = any(any(weighted, random), random);
-      if (spec.steps(state, call).isEmpty()) {
+      List<Step<S>> steps = spec.steps(state, call);
+      if (steps.isEmpty()) {
         S here = state;
         List<ActionCall> enabled =
             spec.calls(here).stream().filter(other -> !spec.steps(here, other).isEmpty()).toList();
@@ -157,9 +158,10 @@ public final class Walk<S> {
           break;
         }
         call = any(enabled, random);
+        steps = spec.steps(state, call);
       }
       path.add(call);
-      state = spec.steps(state, call).getFirst().target();
+      state = steps.getFirst().target();
     }
     return path;
   }
