@@ -27,9 +27,13 @@ public final class CheckReport {
 
   /** Returns the content of the page for one model. The spec is loaded again to draw a run. */
   public static List<ShownRun> of(CheckResult result) throws IOException {
-    CheckedModel model = CheckedModel.numberedFromOne(result.subject().title(), result.subject());
-    return List.of(
-        withDetails(model.show(result.found(), result.assessment().taggedWarnings()), result));
+    return List.of(of(result.subject().title(), result));
+  }
+
+  /** Returns the part of a page that shows one model under a title. */
+  public static ShownRun of(String title, CheckResult result) throws IOException {
+    CheckedModel model = CheckedModel.numberedFromOne(title, result.subject());
+    return withDetails(model.show(result.found(), result.assessment().taggedWarnings()), result);
   }
 
   /** Returns the content of the page for a check that has ended with the given error message. */

@@ -308,7 +308,7 @@ public final class PinCommand implements Callable<Integer> {
       CheckOptions limits = CheckOptions.deterministic().withStop(interruption::isStopRequested);
       CheckRequest request = CheckRequest.builder().engine(engine).options(limits).build();
       ProtocolCheckResult checked =
-          new CheckRunner(request, jobs, output).check(files, wanted, (model, result) -> {});
+          new CheckRunner(request, jobs, output).check(files, wanted, _ -> {});
       checks = checked.comparisons();
       for (CheckResult each : checked.models()) {
         String about = protocol.name() + " " + modelName(each) + ": ";

@@ -39,6 +39,7 @@ import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.spec.CheckException;
 import dev.lockstep.tlc.internal.spec.Engine;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -58,7 +59,8 @@ import picocli.CommandLine.Parameters;
     header = "Model check a spec: is the design correct?",
     customSynopsis = {
       "lockstep check [OPTIONS] PROTOCOL [--model NAME]",
-      "lockstep check [OPTIONS] FILE.tla [--config FILE] [--path DIR]..."
+      "lockstep check [OPTIONS] FILE.tla [--config FILE] [--path DIR]...",
+      "lockstep check [OPTIONS] FOLDER [--path DIR]..."
     },
     description = {
       "",
@@ -68,7 +70,8 @@ import picocli.CommandLine.Parameters;
           + " violate a property, so they hold if that violation is found. With --model, the"
           + " counterexample is also shown.",
       "",
-      "With FILE.tla, this checks a spec of your own.",
+      "With FILE.tla, this checks a spec of your own. With FOLDER, it checks every configuration"
+          + " in that folder and below it.",
       ""
     },
     sortOptions = false,
@@ -76,6 +79,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  lockstep check My.tla --config Small.cfg --workers 4",
       "  lockstep check My.tla --report bug.html --open",
+      "  lockstep check specs --junit junit.xml --report checks.html",
       "  lockstep check two-phase-commit",
       "  lockstep check two-phase-commit --model blocking",
       "  lockstep check My.tla --no-deadlock --junit junit.xml",
@@ -94,7 +98,7 @@ public final class CheckCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "PROTOCOL",
-      description = "A protocol of the catalog, or your .tla file.")
+      description = "A protocol of the catalog, your .tla file, or a folder.")
   Optional<String> protocol = Optional.empty();
 
   @Option(
@@ -289,6 +293,10 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   private int check() throws InputException, SpecException, InterruptedException {
+    Optional<Path> folder = folder();
+    if (folder.isPresent()) {
+      return checkFolder(folder.get());
+    }
     Optional<SpecSource> source = specOptions.sourceInsteadOf(protocol);
     if (source.isPresent()) {
       rejectIf(
@@ -308,6 +316,37 @@ public final class CheckCommand implements Callable<Integer> {
           ? checkOne(CheckSubject.of(files, model(files, model.get())))
           : checkAll(files);
     }
+  }
+
+  /** Returns the folder that the argument names. The name of a protocol takes precedence. */
+  private Optional<Path> folder() {
+    return protocol
+        .filter(name -> new File(name).isDirectory())
+        .filter(name -> Catalog.load().protocols().stream().noneMatch(p -> p.name().equals(name)))
+        .map(Path::of);
+  }
+
+  private int checkFolder(Path folder) throws InputException, SpecException, InterruptedException {
+    Optional<String> option = searchOptions.givenOption().or(outputFiles::givenOption);
+    rejectIf(option.isPresent(), option.orElse("") + " applies to a single model, not to a folder");
+    rejectIf(
+        specOptions.isGiven() || specOptions.config.isPresent() || model.isPresent(),
+        "a folder excludes a .tla file, --config and --model");
+    FolderCheck check = new FolderCheck(folder, specOptions.path, nightly, output, verdicts);
+    output
+        .phases()
+        .onEarlyEnd(
+            (cause, _) -> {
+              check.unfinished().forEach(each -> verdicts.addUnfinished(each.file() + "", cause));
+              writeXml();
+            });
+    FolderResult result =
+        check.run(
+            request.toBuilder().limits(limits()).build(),
+            workers.orElseGet(CheckCommand::processors));
+    print(result);
+    page.write(folder + ": " + result.total(), result::toPage, output);
+    return result.exitCode();
   }
 
   private Model model(SpecFiles files, String name) throws InputException {
@@ -424,7 +463,7 @@ public final class CheckCommand implements Callable<Integer> {
     List<Model> models = SelectedModels.toCheck(files.protocol(), nightly);
     int jobs = workers.orElseGet(CheckCommand::processors);
     CheckRunner runner =
-        new CheckRunner(request.toBuilder().limits(limits()).workers(1).build(), jobs, output);
+        new CheckRunner(request.toBuilder().limits(limits()).build(), jobs, output);
     List<CheckResult> finished = new CopyOnWriteArrayList<>();
     output
         .phases()
@@ -444,9 +483,9 @@ public final class CheckCommand implements Callable<Integer> {
         runner.check(
             files,
             models,
-            (each, checked) -> {
+            checked -> {
               finished.add(checked);
-              verdicts.add(each.name(), checked);
+              verdicts.add(checked.comparison().orElseThrow().model().name(), checked);
             });
     print(result);
     page.write(

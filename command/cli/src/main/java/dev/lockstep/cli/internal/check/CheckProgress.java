@@ -1,6 +1,6 @@
 package dev.lockstep.cli.internal.check;
 
-import dev.lockstep.catalog.internal.Model;
+import dev.lockstep.cli.internal.check.CheckRunner.Job;
 import dev.lockstep.cli.internal.output.ProgressLine;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.tlc.internal.spec.Progress;
@@ -16,36 +16,36 @@ import java.util.Map;
 final class CheckProgress {
 
   private final ProgressLine line;
-  private final String protocol;
+  private final String title;
   private final int models;
 
   /** The expected number of generated states of all models, or 0 if it is unknown. */
   private final long totalStates;
 
-  private final Map<Model, Long> generated = new HashMap<>();
+  private final Map<Job<?>, Long> generated = new HashMap<>();
   private int done;
 
   /** Shows on {@code line} that no model has been checked yet. */
-  CheckProgress(ProgressLine line, String protocol, Collection<Model> models) {
+  CheckProgress(ProgressLine line, String title, Collection<? extends Job<?>> models) {
     this.line = line;
-    this.protocol = protocol;
+    this.title = title;
     this.models = models.size();
-    boolean known = models.stream().allMatch(model -> model.total().isPresent());
-    totalStates = known ? models.stream().mapToLong(model -> model.total().orElse(0)).sum() : 0;
-    line.show("%s: 0 of %d models".formatted(protocol, models.size()));
+    boolean known = models.stream().allMatch(model -> model.states().isPresent());
+    totalStates = known ? models.stream().mapToLong(model -> model.states().orElse(0)).sum() : 0;
+    line.show("%s: 0 of %d models".formatted(title, models.size()));
   }
 
   /** Records that a model has been checked completely. */
-  synchronized void markDone(Model model) {
-    generated.put(model, model.total().orElse(0));
+  synchronized void markDone(Job<?> model) {
+    generated.put(model, model.states().orElse(0));
     done++;
   }
 
   /** Records the progress of one model, and shows it with the sum over all models. */
-  synchronized void update(Model model, Progress progress) {
-    generated.put(model, Math.min(progress.generated(), model.total().orElse(0)));
+  synchronized void update(Job<?> model, Progress progress) {
+    generated.put(model, Math.min(progress.generated(), model.states().orElse(0)));
     long states = generated.values().stream().mapToLong(Long::longValue).sum();
-    String prefix = "%s: %d of %d models; %s: ".formatted(protocol, done, models, model.name());
+    String prefix = "%s: %d of %d models; %s: ".formatted(title, done, models, model.name());
     line.show(states, totalStates, prefix + text(progress, /* isSimulation= */ false));
   }
 

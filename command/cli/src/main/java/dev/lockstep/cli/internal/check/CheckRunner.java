@@ -17,19 +17,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
- * Checks several models of a protocol concurrently, for the verbs {@code check} and {@code pin}.
- * Each model gets one worker, so that its result is reproducible. The largest model starts first,
- * so that it does not run alone at the end.
+ * Checks several models concurrently: those of a protocol, or those in a folder. The largest model
+ * starts first, so that it does not run alone at the end.
  */
 public final class CheckRunner {
+
+  /** The check of one model. */
+  interface Check<T> {
+    T run(CheckRequest request) throws SpecException, InterruptedException;
+  }
+
+  /** A check with its name, and with the number of its generated states if that is known. */
+  record Job<T>(String name, OptionalLong states, Check<T> check) {}
 
   private final CheckRequest request;
   private final int jobs;
@@ -47,40 +55,49 @@ public final class CheckRunner {
   }
 
   /**
-   * Checks {@code models}, and returns their results in the same order.
+   * Checks models of a protocol, each with one worker, so that its result is reproducible.
    *
    * @param listener receives each result as soon as it is known, from several threads
    */
   public ProtocolCheckResult check(
-      SpecFiles files, List<Model> models, BiConsumer<Model, CheckResult> listener)
+      SpecFiles files, List<Model> models, Consumer<CheckResult> listener)
       throws SpecException, InterruptedException {
-    int threads = Math.clamp(jobs, 1, models.size() + 1);
+    List<Job<CheckResult>> all = new ArrayList<>();
+    for (Model model : models) {
+      all.add(new Job<>(model.name(), model.total(), own -> checkModel(files, model, own)));
+    }
+    return new ProtocolCheckResult(files.protocol(), run(files.protocol().name(), all, listener));
+  }
+
+  /** Runs jobs, and returns their results in the same order. */
+  <T> List<T> run(String title, List<Job<T>> all, Consumer<T> listener)
+      throws SpecException, InterruptedException {
+    int threads = Math.clamp(jobs, 1, all.size() + 1);
     output.phases().end();
     CheckOptions options =
         request
             .options()
-            .withWorkers(1)
             .withFingerprintBytes(CheckOptions.deterministic().fingerprintBytes() / threads);
-    Map<Model, Future<CheckResult>> futures = new HashMap<>();
-    List<CheckResult> checks = new ArrayList<>();
+    Map<Job<T>, Future<T>> futures = new HashMap<>();
+    List<T> results = new ArrayList<>();
     ExecutorService pool = Executors.newFixedThreadPool(threads);
     try (ProgressLine line = output.progress()) {
-      CheckProgress progress = new CheckProgress(line, files.protocol().name(), models);
-      for (Model next : largestFirst(models)) {
+      CheckProgress progress = new CheckProgress(line, title, all);
+      for (Job<T> next : largestFirst(all)) {
         CheckOptions reporting = options.withProgress(state -> progress.update(next, state));
-        Callable<CheckResult> check =
+        Callable<T> check =
             () -> {
-              CheckResult checked = checkModel(files, next, reporting);
-              listener.accept(next, checked);
+              T result = next.check().run(request.toBuilder().options(reporting).build());
+              listener.accept(result);
               progress.markDone(next);
-              return checked;
+              return result;
             };
         futures.put(next, pool.submit(check));
       }
-      for (Model next : models) {
-        checks.add(Objects.requireNonNull(futures.get(next)).get());
+      for (Job<T> next : all) {
+        results.add(Objects.requireNonNull(futures.get(next)).get());
       }
-      return new ProtocolCheckResult(files.protocol(), checks);
+      return results;
     } catch (ExecutionException e) {
       switch (e.getCause()) {
         case SpecException exception -> throw exception;
@@ -95,20 +112,17 @@ public final class CheckRunner {
   }
 
   /** Checks one model, and adds the model's name to the message of an error. */
-  private CheckResult checkModel(SpecFiles files, Model model, CheckOptions options)
+  private static CheckResult checkModel(SpecFiles files, Model model, CheckRequest request)
       throws SpecException, InterruptedException {
     try {
-      return ModelChecks.run(
-          CheckSubject.of(files, model), request.toBuilder().options(options).build());
+      return ModelChecks.run(CheckSubject.of(files, model), request.toBuilder().workers(1).build());
     } catch (SpecException e) {
       throw new SpecException(
           e.file(), e.line(), e.column(), "model " + model.name() + ": " + e.getMessage(), e);
     }
   }
 
-  private static List<Model> largestFirst(List<Model> models) {
-    return models.stream()
-        .sorted(Comparator.comparingLong((Model m) -> m.total().orElse(0)).reversed())
-        .toList();
+  private static <T> List<Job<T>> largestFirst(List<Job<T>> all) {
+    return all.stream().sorted(Comparator.comparingLong(job -> -job.states().orElse(0))).toList();
   }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.cli.internal.output.JUnitXml;
 import dev.lockstep.cli.internal.output.JUnitXml.Case;
 import dev.lockstep.cli.internal.output.JUnitXml.Problem;
 import dev.lockstep.cli.internal.output.JUnitXml.Suite;
+import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.diagram.internal.ChangeTable;
@@ -39,25 +40,23 @@ final class CheckXml {
 
   /** Adds the result of a model. */
   synchronized void add(String model, CheckResult checked) {
-    Verdict verdict = checked.verdict();
-    Conclusion result = checked.found();
+    String explanation = checked.explanation() + checked.assessment().reasonTag();
+    add(model, checked.found(), checked.assessment(), explanation);
+  }
+
+  /** Adds the result of a search, whose assessment may rest on an expected result. */
+  synchronized void add(
+      String model, Conclusion result, Assessment assessment, String explanation) {
+    Verdict verdict = assessment.verdict();
     Optional<Problem> problem =
         verdict == Verdict.HOLDS
             ? Optional.empty()
             : Optional.of(
-                new Problem(
-                    verdict,
-                    TextFormats.word(verdict),
-                    checked.explanation() + checked.assessment().reasonTag(),
-                    trace(result)));
+                new Problem(verdict, TextFormats.word(verdict), explanation, trace(result)));
     cases.put(
         model,
         new Case(
-            suite,
-            model,
-            Optional.of(result.elapsed()),
-            problem,
-            checked.assessment().taggedWarnings()));
+            suite, model, Optional.of(result.elapsed()), problem, assessment.taggedWarnings()));
   }
 
   /** Adds the error that has ended the check. */

@@ -1,0 +1,129 @@
+package dev.lockstep.cli.internal.check;
+
+import dev.lockstep.check.internal.CheckSubject;
+import dev.lockstep.check.internal.ModelChecks;
+import dev.lockstep.cli.internal.check.CheckRunner.Job;
+import dev.lockstep.cli.internal.check.FolderResult.Checked;
+import dev.lockstep.cli.internal.check.FolderResult.Failed;
+import dev.lockstep.cli.internal.check.FolderResult.Outcome;
+import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.output.CommandOutput;
+import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.settings.CheckRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * Checks all configurations in a folder. Their sizes are unknown, so each model first gets one
+ * worker for a few seconds. Those that need more are then checked in turn with all workers and all
+ * memory. An instance serves one check.
+ */
+final class FolderCheck {
+
+  private static final Duration FIRST_ROUND = Duration.ofSeconds(3);
+
+  private final Path folder;
+  private final List<Path> searchPath;
+  private final CommandOutput output;
+  private final CheckXml verdicts;
+  private final Map<Path, Outcome> outcomes = new ConcurrentSkipListMap<>();
+  private final List<ConfigurationFile> models = new ArrayList<>();
+  private final List<Path> slow = new ArrayList<>();
+
+  /** Finds the configurations. The results will also be added to {@code verdicts}. */
+  FolderCheck(
+      Path folder, List<Path> searchPath, boolean nightly, CommandOutput output, CheckXml verdicts)
+      throws InputException {
+    this.folder = folder;
+    this.searchPath = searchPath;
+    this.output = output;
+    this.verdicts = verdicts;
+    List<Path> files = ConfigurationFile.findIn(folder);
+    if (files.isEmpty()) {
+      throw InputException.in(folder, "this folder has no configuration of a TLA+ spec")
+          .hint("A configuration is a file that ends in .cfg.");
+    }
+    for (Path file : files) {
+      try {
+        ConfigurationFile model = ConfigurationFile.read(file);
+        if (model.isSlow() && !nightly) {
+          slow.add(file);
+        } else {
+          models.add(model);
+        }
+      } catch (InputException e) {
+        add(new Failed(file, e));
+      }
+    }
+  }
+
+  /** Returns the models that have no result yet. */
+  List<ConfigurationFile> unfinished() {
+    return models.stream().filter(model -> !outcomes.containsKey(model.file())).toList();
+  }
+
+  FolderResult run(CheckRequest request, int workers) throws SpecException, InterruptedException {
+    if (workers > 1 && models.size() > 1) {
+      Duration time =
+          request
+              .options()
+              .budget()
+              .filter(given -> given.compareTo(FIRST_ROUND) < 0)
+              .orElse(FIRST_ROUND);
+      CheckRequest brief = request.toBuilder().limits(request.options().withBudget(time)).build();
+      run(new CheckRunner(brief.toBuilder().workers(1).build(), workers, output), false);
+    }
+    run(new CheckRunner(request.toBuilder().workers(workers).build(), 1, output), true);
+    return new FolderResult(List.copyOf(outcomes.values()), slow);
+  }
+
+  private void run(CheckRunner runner, boolean isLastRound)
+      throws SpecException, InterruptedException {
+    List<Job<Outcome>> jobs = new ArrayList<>();
+    for (ConfigurationFile model : unfinished()) {
+      jobs.add(new Job<>(model.file().toString(), OptionalLong.empty(), own -> check(model, own)));
+    }
+    runner.run(
+        folder.toString(),
+        jobs,
+        outcome -> {
+          if (isLastRound || !needsMore(outcome)) {
+            add(outcome);
+          }
+        });
+  }
+
+  private Outcome check(ConfigurationFile model, CheckRequest request) throws InterruptedException {
+    try {
+      SpecSource source = SpecSource.ofFiles(model.module(), model.file(), searchPath);
+      return new Checked(model, ModelChecks.run(CheckSubject.of(source), request));
+    } catch (SpecException e) {
+      return new Failed(model.file(), InputException.of(e));
+    }
+  }
+
+  private static boolean needsMore(Outcome outcome) {
+    return outcome
+        .assessment()
+        .reason()
+        .filter(why -> why.is(ResultCode.BUDGET_EXHAUSTED) || why.is(ResultCode.OUT_OF_MEMORY))
+        .isPresent();
+  }
+
+  private void add(Outcome outcome) {
+    outcomes.put(outcome.file(), outcome);
+    String name = outcome.file().toString();
+    switch (outcome) {
+      case Failed failed -> verdicts.add(name, failed.error());
+      case Checked checked ->
+          verdicts.add(name, checked.result().found(), checked.assessment(), checked.explanation());
+    }
+  }
+}

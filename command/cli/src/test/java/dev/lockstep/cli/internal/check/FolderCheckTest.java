@@ -1,0 +1,114 @@
+package dev.lockstep.cli.internal.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("ci")
+class FolderCheckTest {
+
+  private static final String DIAL =
+      """
+      ---- MODULE %s ----
+      EXTENDS Naturals
+      VARIABLE x
+      Init == x = 0
+      Next == x' = (x + 1) %% %d
+      Low == x < 3
+      Small == x < 9
+      ====
+      """;
+
+  private static final String RUN = "INIT Init NEXT Next\n";
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void writeModules() throws IOException {
+    write("Dial.tla", DIAL.formatted("Dial", 5));
+    write("DialWide.tla", DIAL.formatted("DialWide", 7));
+    write("Dial.cfg", RUN + "INVARIANT Small");
+  }
+
+  @Test
+  void each_configuration_is_checked_with_its_module() throws IOException {
+    write("DialWide_low.cfg", "\\* lockstep: violates Low\n" + RUN + "INVARIANT Low");
+    write("more/Other.cfg", "\\* lockstep: module ../DialWide\n" + RUN + "INVARIANT Small");
+    write("DialSlow.cfg", "\\* lockstep: slow\n" + RUN + "INVARIANT Low");
+    write("setup.cfg", "[metadata]\nname = dial\n");
+    write(".hidden/Dial.cfg", "INIT Nothing");
+
+    CommandRun run = CommandRun.of("check", folder.toString(), "--format", "json", "-j", "2");
+
+    assertThat(run.exitCode()).as(run.out()).isZero();
+    JsonNode models = run.json().get("models");
+    assertThat(models)
+        .extracting(model -> folder.relativize(Path.of(model.get("config").asText())).toString())
+        .containsExactly("Dial.cfg", "DialWide_low.cfg", "more/Other.cfg");
+    assertThat(models.get(1).get("spec").asText()).endsWith("DialWide.tla");
+    assertThat(models.get(1).at("/actual/verdict").asText()).isEqualTo("violated");
+    assertThat(models.get(2).at("/actual/distinct").asLong()).isEqualTo(7);
+    assertThat(run.json().get("slow")).hasSize(1);
+    CommandRun.of("check", folder.toString(), "--nightly")
+        .assertViolated()
+        .contains("DialSlow.cfg: violated: invariant Low", "3 of 4 models as expected");
+  }
+
+  @Test
+  void a_model_that_must_fail_is_violated_if_it_holds_or_fails_otherwise() throws IOException {
+    write("DialHolds.cfg", "\\* lockstep: violates Small\n" + RUN + "INVARIANT Small");
+    write("DialOther.cfg", "\\* lockstep: violates Small\n" + RUN + "INVARIANTS Low Small");
+
+    CommandRun.of("check", folder.toString())
+        .assertViolated()
+        .contains(
+            "DialHolds.cfg: holds; it must violate Small",
+            "DialOther.cfg: violated: invariant Low; it must violate Small");
+  }
+
+  @Test
+  void an_error_does_not_stop_the_other_models(@TempDir Path reports) throws IOException {
+    write("DialBroken.cfg", RUN + "INVARIANT Missing");
+    write("DialTypo.cfg", "\\* lockstep: violate Low\n" + RUN);
+    write("Lonely.cfg", RUN);
+    write("DialLow.cfg", RUN + "INVARIANT Low");
+    Path xml = reports.resolve("junit.xml");
+    Path page = reports.resolve("checks.html");
+
+    CommandRun run =
+        CommandRun.of(
+            "check", folder.toString(), "--junit", xml.toString(), "--report", page.toString());
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.out())
+        .contains(
+            "Missing",
+            "DialTypo.cfg:1: this comment is unknown or repeated",
+            "the module of this configuration is unknown",
+            "1 of 5 models as expected");
+    assertThat(xml).content().contains("tests=\"5\"", "failures=\"1\"", "errors=\"3\"");
+    assertThat(page).content().contains("DialLow.cfg", "Lonely.cfg", "Low is violated");
+  }
+
+  @Test
+  void a_folder_in_which_nothing_is_checked_is_not_green() throws IOException {
+    write("Dial.cfg", "\\* lockstep: slow\n" + RUN + "INVARIANT Small");
+    CommandRun.of("check", folder.toString()).assertInconclusive().contains("0 of 0 models");
+
+    Files.delete(folder.resolve("Dial.cfg"));
+    CommandRun.of("check", folder.toString()).assertBadInput().contains("has no configuration");
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.createDirectories(folder.resolve(name).getParent());
+    Files.writeString(folder.resolve(name), text);
+  }
+}
