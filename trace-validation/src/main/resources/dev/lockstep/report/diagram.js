@@ -16,6 +16,7 @@ const RECEIVED = 0;
 const LOST = 1;
 const UNDER_WAY = 2;
 const SENT = 3;
+const REMOVED = 4;
 
 const AGAIN = 1;
 const OVERTAKEN = 2;
@@ -225,7 +226,7 @@ class Words {
         continue;
       }
       const then = fate === LOST ? " (lost)" : fate === UNDER_WAY ? " (still in flight at the end)"
-        : ended - index > FAR ? " (received at " + this.place(this.run.rows[ended]) + ")" : "";
+        : fate === RECEIVED && ended - index > FAR ? " (received at " + this.place(this.run.rows[ended]) + ")" : "";
       const key = label + then;
       if (!groups.has(key)) {
         groups.set(key, { label: this.run.texts[label], then, to: [], values: [] });
@@ -250,6 +251,9 @@ class Words {
   ending(index, [label, from, to, sent, , fate, marks]) {
     const name = this.run.texts[label];
     const sender = this.lane(from) ? " from " + this.lane(from) : "";
+    if (fate === REMOVED) {
+      return name + sender + (to >= 0 ? " to " + this.lane(to) : "") + " leaves the network";
+    }
     if (fate === LOST) {
       return "✕ " + (marks & AGAIN ? "another copy of " : "") + name + sender + " lost"
         + (to >= 0 ? " on its way to " + this.lane(to) : "");
@@ -613,7 +617,7 @@ class Diagram {
       if (end < from || start >= to) {
         return;
       }
-      if (sender >= 0 && receiver >= 0) {
+      if (sender >= 0 && receiver >= 0 && fate !== REMOVED) {
         this.line(layers, x1, this.tops[start] + MARK, x2, this.tops[end] + MARK, fate, type);
         return;
       }

@@ -281,7 +281,7 @@ final class StateViewBrowserTest {
           List.of(before, spec.successors(before).getFirst().target()).stream()
               .map(state -> state.values().values().stream().map(table::indexOf).toList())
               .toList();
-      Object settings = ViewSettings.of(spec, source, Optional.empty());
+      Object settings = ViewSettings.of(spec, source, Optional.empty(), before.values());
       return PageJson.of(
           json -> {
             json.writeStartObject();

@@ -131,7 +131,7 @@ final class CauseSelection {
    * position {@code first}. An action is skipped if a selected step of this process shows it.
    */
   private void addContext(int first) {
-    Roles roles = Roles.of(Optional.empty(), spec);
+    Roles roles = Roles.of(Optional.empty(), spec, stop.path().orElseThrow().start().values());
     Optional<ActionCall> rejected = rejectedCall();
     Optional<String> lane = rejected.flatMap(call -> process(roles, call));
     Optional<String> node = stop.event().node();

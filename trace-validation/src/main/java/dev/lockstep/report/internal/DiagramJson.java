@@ -17,9 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the steps of a run to a {@link SequenceModel}, and writes the data that the diagrams of
@@ -37,35 +36,25 @@ public final class DiagramJson {
   public final ValueTable values = new ValueTable();
   private final Map<String, Integer> texts = new LinkedHashMap<>();
   private final ParameterNames names;
-  private final Roles roles;
-  private SortedMap<TlaValue, Integer> inFlight;
 
   /** Begins with the messages in {@code state}. */
   public DiagramJson(Roles roles, ParameterNames names, Map<String, TlaValue> state) {
-    this.roles = roles;
     this.names = names;
-    this.inFlight = roles.messages(state);
-    this.model = new SequenceModel(roles::label, roles::from, roles::to, inFlight);
+    this.model = new SequenceModel(roles, state);
   }
 
-  /** Records a step that leads to {@code state}. The lane is null if the network takes it. */
-  public void step(
-      int row,
-      @Nullable String lane,
-      ActionCall action,
-      Optional<TraceEvent> event,
-      Map<String, TlaValue> state) {
-    SortedMap<TlaValue, Integer> after = roles.messages(state);
-    Exchange exchange = Exchange.of(roles, action, Optional.ofNullable(lane), inFlight, after);
-    model.step(
-        row, lane, exchange.received(), exchange.lost(), exchange.copied(), exchange.sent(), after);
+  /** Records a step, with the messages that its event adds to a set that already has them. */
+  public void step(int row, Exchange exchange, Optional<TraceEvent> event) {
+    model.step(row, exchange);
+    Set<TlaValue> after = exchange.inFlight().keySet();
+    String lane = exchange.actor().orElse(null);
     event.stream()
         .flatMap(logged -> logged.delta().values().stream().flatMap(List::stream))
         .filter(change -> change.operator() == Change.Operator.ADD_ELEMENT)
-        .flatMap(add -> after.keySet().stream().filter(add.arguments().get(0)::matches).limit(1))
-        .filter(message -> inFlight.containsKey(message))
+        .flatMap(add -> after.stream().filter(add.arguments().get(0)::matches).limit(1))
+        .filter(
+            message -> !exchange.sent().contains(message) && !exchange.copied().contains(message))
         .forEach(message -> model.resend(row, lane, (TlaValue.RecordOf) message));
-    inFlight = after;
   }
 
   /** Returns the index of a text. */

@@ -3,6 +3,7 @@ package dev.lockstep.report.internal;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.lockstep.diagram.internal.Exchange;
 import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
@@ -42,11 +43,12 @@ public final class RunDiagram {
       long number,
       String text,
       Optional<ActionCall> action,
+      Optional<String> lane,
       Optional<ArrayNode> edits,
       String note,
       List<Mark> marks) {}
 
-  private final Optional<Roles> roles;
+  private final Roles roles;
   private final JsonNode view;
   private final DiagramJson diagram;
   private final List<Row> rows = new ArrayList<>();
@@ -63,50 +65,55 @@ public final class RunDiagram {
   public RunDiagram(SpecLayout layout, String text, long number, Map<String, TlaValue> start) {
     this.roles = layout.roles();
     this.view = layout.view();
-    this.diagram = new DiagramJson(roles.orElse(Roles.of(Optional.empty())), layout.names(), start);
+    this.diagram = new DiagramJson(roles, layout.names(), start);
     this.start = new TreeMap<>(start);
     this.state = this.start;
     this.number = number;
-    add(START, text, Optional.empty(), Optional.empty(), "");
+    add(START, text, Optional.empty(), "");
   }
 
   /** Adds a step, with its action if that is known. */
   public void step(Optional<ActionCall> action, Map<String, TlaValue> target) {
-    advance(action, target, "");
-    if (action.isPresent()) {
-      String lane = lane(action).orElse(null);
-      diagram.step(rows.size() - 1, lane, action.get(), Optional.empty(), state);
-    }
+    Optional<Exchange> exchange =
+        action.map(call -> Exchange.of(roles, call, Optional.empty(), state, target));
+    advance(action, exchange.flatMap(Exchange::actor), target, "");
+    exchange.ifPresent(each -> diagram.step(rows.size() - 1, each, Optional.empty()));
   }
 
   /** Adds a step that was tried without effect, with a few words that say so. */
   public void attempt(ActionCall action, Map<String, TlaValue> target, String note) {
-    advance(Optional.of(action), target, note);
+    advance(Optional.of(action), roles.lane(action), target, note);
   }
 
-  private void advance(Optional<ActionCall> action, Map<String, TlaValue> target, String note) {
+  private void advance(
+      Optional<ActionCall> action,
+      Optional<String> lane,
+      Map<String, TlaValue> target,
+      String note) {
     SortedMap<String, TlaValue> after = new TreeMap<>();
     start.keySet().forEach(name -> after.put(name, target.getOrDefault(name, UNDEFINED)));
     ArrayNode edits = EditJson.between(state.values(), after.values(), diagram.values);
     state = after;
     number++;
-    add(STEP, action.map(diagram::name).orElse("a step"), action, Optional.of(edits), note);
+    String text = action.map(diagram::name).orElse("a step");
+    rows.add(
+        new Row(STEP, number, text, action, lane, Optional.of(edits), note, new ArrayList<>()));
   }
 
   /** Adds a step for which there is no next state. */
   public void blocked(ActionCall action) {
     number++;
-    add(BLOCKED, diagram.name(action), Optional.of(action), Optional.empty(), "");
+    add(BLOCKED, diagram.name(action), Optional.of(action), "");
   }
 
   /** Adds a step that is not taken and gets no number, with the reason. */
   public void refused(ActionCall action, String why) {
-    add(REFUSED, diagram.name(action), Optional.of(action), Optional.empty(), why);
+    add(REFUSED, diagram.name(action), Optional.of(action), why);
   }
 
   /** Adds a comment between two steps. */
   public void comment(String text) {
-    add(COMMENT, text, Optional.empty(), Optional.empty(), "");
+    add(COMMENT, text, Optional.empty(), "");
   }
 
   /** Marks the latest row. The page opens at the mistake, or else at the first mark. */
@@ -114,19 +121,15 @@ public final class RunDiagram {
     rows.getLast().marks().add(mark);
   }
 
-  private void add(
-      int kind, String text, Optional<ActionCall> action, Optional<ArrayNode> edits, String note) {
-    rows.add(new Row(kind, number, text, action, edits, note, new ArrayList<>()));
-  }
-
-  private Optional<String> lane(Optional<ActionCall> action) {
-    return roles.flatMap(known -> action.flatMap(known::lane));
+  private void add(int kind, String text, Optional<ActionCall> action, String note) {
+    Optional<String> lane = action.flatMap(roles::lane);
+    rows.add(new Row(kind, number, text, action, lane, Optional.empty(), note, new ArrayList<>()));
   }
 
   private List<String> lanes() {
     Set<String> acting = new HashSet<>(diagram.model.lanes());
-    rows.forEach(row -> lane(row.action()).ifPresent(acting::add));
-    return roles.map(known -> known.ordered(known.withIdle(acting))).orElse(List.of());
+    rows.forEach(row -> row.lane().ifPresent(acting::add));
+    return roles.ordered(roles.withIdle(acting));
   }
 
   /** Writes the diagram in the form that the page's script reads for every run. */
@@ -135,8 +138,7 @@ public final class RunDiagram {
     json.writeStartObject();
     json.writeObjectField("view", view);
     json.writeObjectField("lanes", lanes);
-    json.writeStringField(
-        "arrows", roles.filter(Roles::areKnown).isPresent() ? "catalog" : "guess");
+    json.writeStringField("arrows", roles.areKnown() ? "catalog" : "guess");
     json.writeArrayFieldStart("rows");
     for (Row row : rows) {
       write(json, row, lanes);
@@ -161,7 +163,7 @@ public final class RunDiagram {
         row.note().isEmpty()
             ? row.marks().stream().map(Mark::note).collect(Collectors.joining(" · "))
             : row.note();
-    int lane = lane(row.action()).map(lanes::indexOf).orElse(-1);
+    int lane = row.lane().map(lanes::indexOf).orElse(-1);
     diagram.writeStep(json, row.text(), note, lane, row.action(), row.edits());
     json.writeEndObject();
   }

@@ -6,16 +6,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.internal.Diagram;
 import dev.lockstep.diagram.internal.FieldOrder;
 import dev.lockstep.diagram.internal.MessageFields;
+import dev.lockstep.diagram.internal.Nodes;
 import dev.lockstep.diagram.internal.Roles;
+import dev.lockstep.diagram.internal.ViewHints;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
-import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,8 +27,11 @@ import java.util.stream.Stream;
  *       supplies the network and the routes, unless the hints do.
  *   <li>{@code order}: the variables in the order of their declaration.
  *   <li>{@code processes}: the processes to which the diagram gives a fixed name.
- *   <li>{@code sets} and {@code numbers}: the constants that are sets of atoms or integers.
- *   <li>{@code strings} and {@code definedSets}: the definitions that are strings or sets of them.
+ *   <li>{@code families} and {@code ofNodes}: the {@link Nodes}, and the variables that are
+ *       functions of them. {@code faulty} has the nodes that the hint of that name selects.
+ *   <li>{@code sets}: the constants that are sets of atoms.
+ *   <li>{@code networks} and {@code carriers}: the variables that are named like a network, and all
+ *       whose names allow messages in flight.
  *   <li>{@code envelope}: the usual names of the fields that hold a message's type and endpoints.
  *   <li>{@code records}: the fields of each kind of record, in the spec's order. They tell a record
  *       from a function of strings, which is the same kind of value.
@@ -50,13 +53,8 @@ public final class ViewSettings {
   /** The resource names of the view's style sheets. */
   public static final List<String> STYLES = List.of("/dev/lockstep/report/internal/view.css");
 
-  /** The size above which a constant set is taken for data, unless the hints name it. */
-  private static final int MAX_NODES = 1000;
-
-  private static final Pattern STRING = Pattern.compile("\"([^\"]*)\"");
-  private static final Pattern DEFINED_STRINGS =
-      Pattern.compile(
-          "(?m)^\\s*(\\w+)\\s*==\\s*(\"[^\"]*\"|\\{(?:\\s*+\"[^\"]*\"\\s*+,?)++})\\s*$");
+  /** The size above which a constant set is left out. */
+  private static final int MAX_SET_SIZE = 1000;
 
   private ViewSettings() {}
 
@@ -71,16 +69,16 @@ public final class ViewSettings {
   }
 
   /**
-   * Returns the settings for a spec.
+   * Returns the settings for the runs of a spec from {@code start}.
    *
    * @param source the source of {@code spec}, beside whose modules the hints are looked for
    * @throws SpecException if a file with hints cannot be read or is wrong
    */
-  public static ObjectNode of(Spec spec, SpecSource source, Optional<Diagram> diagram)
+  public static ObjectNode of(
+      Spec spec, SpecSource source, Optional<Diagram> diagram, Map<String, TlaValue> start)
       throws SpecException {
     ViewHints found = ViewHints.of(source, spec.variables(), spec.constants().keySet());
-    ObjectNode settings = of(spec, found.merged(), diagram);
-    found.moduleTexts().forEach(text -> addDefinedStrings(settings, text));
+    ObjectNode settings = of(spec, found.merged(), diagram, start);
     ArrayNode records = settings.withArrayProperty("records");
     FieldOrder.in(found.moduleTexts())
         .all()
@@ -108,27 +106,18 @@ public final class ViewSettings {
     return ViewHints.withAnyNames(source).merged();
   }
 
-  /** Adds definitions such as {@code Hub == "hub"} and {@code Key == {"x", "y"}}. */
-  private static void addDefinedStrings(ObjectNode settings, String module) {
-    for (MatchResult definition : DEFINED_STRINGS.matcher(module).results().toList()) {
-      ArrayNode strings =
-          definition.group(2).startsWith("{")
-              ? settings.withObjectProperty("definedSets").putArray(definition.group(1))
-              : settings.withArrayProperty("strings");
-      STRING.matcher(definition.group(2)).results().forEach(each -> strings.add(each.group(1)));
-    }
-  }
-
   /** Returns the settings for a spec whose hints cannot be used. */
-  static ObjectNode withoutHints(Spec spec, Optional<Diagram> diagram) {
-    return of(spec, JsonNodeFactory.instance.objectNode(), diagram);
+  static ObjectNode withoutHints(
+      Spec spec, Optional<Diagram> diagram, Map<String, TlaValue> start) {
+    return of(spec, JsonNodeFactory.instance.objectNode(), diagram, start);
   }
 
   /** Returns settings that have all members, but no facts about a spec. */
   static ObjectNode empty() {
     ObjectNode settings = JsonNodeFactory.instance.objectNode();
-    List.of("hints", "sets", "definedSets", "numbers").forEach(settings::putObject);
-    List.of("order", "processes", "strings", "records").forEach(settings::putArray);
+    List.of("hints", "sets").forEach(settings::putObject);
+    List.of("order", "processes", "families", "ofNodes", "networks", "carriers", "records")
+        .forEach(settings::putArray);
     ObjectNode envelope = settings.putObject("envelope");
     MessageFields.TYPES.forEach(envelope.putArray("type")::add);
     MessageFields.SENDERS.forEach(envelope.putArray("from")::add);
@@ -136,7 +125,8 @@ public final class ViewSettings {
     return settings;
   }
 
-  private static ObjectNode of(Spec spec, ObjectNode hints, Optional<Diagram> diagram) {
+  private static ObjectNode of(
+      Spec spec, ObjectNode hints, Optional<Diagram> diagram, Map<String, TlaValue> start) {
     ObjectNode settings = empty();
     settings.set("hints", hints);
     spec.variables().forEach(settings.putArray("order")::add);
@@ -151,7 +141,30 @@ public final class ViewSettings {
           .distinct()
           .forEach(processes::add);
     }
-    addConstants(settings, spec, hints);
+    Nodes nodes = new Nodes(spec, hints, start);
+    for (Nodes.Family family : nodes.families()) {
+      ObjectNode json = settings.withArrayProperty("families").addObject();
+      family.nodes().forEach(json.put("name", family.name()).putArray("nodes")::add);
+    }
+    if (hints.has("faulty")) {
+      Nodes.named(spec, hints.path("faulty").asText(), start)
+          .nodes()
+          .forEach(settings.putArray("faulty")::add);
+    }
+    nodes.variables().forEach(settings.putArray("ofNodes")::add);
+    spec.variables().stream()
+        .filter(Roles.NETWORK.asPredicate())
+        .forEach(settings.putArray("networks")::add);
+    spec.variables().stream()
+        .filter(Roles.NOT_IN_FLIGHT.asPredicate().negate())
+        .forEach(settings.putArray("carriers")::add);
+    for (Map.Entry<String, TlaValue> constant : spec.constants().entrySet()) {
+      if (constant.getValue() instanceof TlaValue.SetOf set
+          && set.elements().size() <= MAX_SET_SIZE) {
+        ArrayNode words = settings.withObjectProperty("sets").putArray(constant.getKey());
+        Nodes.elements(set).forEach(words::add);
+      }
+    }
     return settings;
   }
 
@@ -166,22 +179,6 @@ public final class ViewSettings {
             (type, route) -> {
               if (!routes.has(type)) {
                 routes.putObject(type).put("from", route.from()).put("to", route.to());
-              }
-            });
-  }
-
-  private static void addConstants(ObjectNode settings, Spec spec, ObjectNode hints) {
-    ObjectNode sets = settings.putObject("sets");
-    ObjectNode numbers = settings.putObject("numbers");
-    spec.constants()
-        .forEach(
-            (name, value) -> {
-              if (value instanceof TlaValue.Int number) {
-                numbers.put(name, number.value());
-              } else if (value instanceof TlaValue.SetOf set
-                  && (set.elements().size() <= MAX_NODES || ViewHints.namesNodes(hints, name))
-                  && set.elements().stream().noneMatch(ValueParts::isCompound)) {
-                set.elements().stream().map(Roles::word).forEach(sets.putArray(name)::add);
               }
             });
   }

@@ -1,13 +1,11 @@
 // Decides which cards the state view has, and which values go on each of them.
 
-/** The names of constant sets that hold data and not nodes. */
-const VIEW_DATA = /^(.*(key|value|slot|ballot|term|addr(ess)?|item|object|position|index|colou?r|page|resource|register)|val|id|data|adr)(e?s|set)?$/i;
 const VIEW_BADGE = /(^|\.)pc$|(role|state|status|phase|mode)$/i;
 const VIEW_DOWN = /^(crashed|down|dead)$/i;
 /** The names of flags that say that a process runs. `caughtUp` and `gaveUp` are not among them. */
 const VIEW_UP = /^(up|alive|isAlive)$|^([a-z]|is|node|server|process|replica|leader|client|tm|rm)Up$/;
 
-/** The cards of a spec. The families of nodes are fixed by the hints or by one state, so that the cards stay in place during a run. */
+/** The cards of a spec. The families of nodes are those of the Java class Nodes, as for the lanes of diagrams. */
 class ViewCards {
   constructor(settings, variables, painter, state) {
     this.settings = settings;
@@ -17,17 +15,17 @@ class ViewCards {
     this.painter = painter;
     this.hintsByPath = new Map(Object.entries(this.hints.variables ?? {}));
     this.owners = new Map(Object.entries(this.hints.cards ?? {}).flatMap(([card, names]) => names.map((name) => [name, card])));
-    this.families = this.hints.nodes ? this.hints.nodes.map((name) => this.declared(name, state)) : this.inferred(state);
+    const isLabel = (name) => this.hints.nodes?.includes(name) ?? /^\w+$/.test(name);
+    this.families = settings.families.map(({ name, nodes }) => ({ name: name === "ProcSet" ? "process" : isLabel(name) ? name : "", nodes }));
     this.known = new Set(this.families.flatMap((family) => family.nodes));
-    this.faulty = new Set(this.hints.faulty ? this.declared(this.hints.faulty, state).nodes : []);
+    this.faulty = new Set(settings.faulty);
     this.known.forEach((node) => painter.names.add(node));
     painter.nodes = this.known;
-    // A sequence is a function of the nodes 1..N only if it is one from the start. A log may have N entries by chance.
-    this.ofNodes = new Set(variables.filter((name, at) => this.mayBeOfNodes(name) && viewIsMap(state[at]) && state[at].parts.length > 0
-      && (state[at].kind === "q" ? this.isFamily(viewKeys(state[at])) : this.hasNodeKeys(state[at]))));
-    // For the same reason, a node's sequence that has an entry for each node from the start is a table.
+    // A queue or an array may have an entry for each of the nodes 1..N by chance, so only the spec can tell.
+    this.ofNodes = new Set(variables.filter((name, at) => this.mayBeOfNodes(name) && settings.ofNodes.includes(name) && this.hasNodeKeys(state[at])));
+    // A node's sequence that has an entry for each node from the start is a table.
     this.tables = new Set(variables.filter((name, at) => this.ofNodes.has(name)
-      && state[at].parts.every((part) => part.kind === "q" && part.parts.length > 1 && this.isFamily(viewKeys(part)))));
+      && state[at].parts.every((part) => part.kind === "q" && part.parts.length > 1 && part.parts.length === state[at].parts.length && this.hasNodeKeys(part))));
     const endpoints = Object.values(this.hints.routes ?? {}).flatMap((route) => [route.from, route.to]);
     this.processes = [...new Set([...Object.keys(this.hints.cards ?? {}),
       ...settings.processes.filter((name) => !this.hints.cards || endpoints.includes(name))])];
@@ -43,62 +41,7 @@ class ViewCards {
   }
 
   hasNodeKeys(value) {
-    return viewKeys(value).every((key) => this.known.has(key));
-  }
-
-  isFamily(keys) {
-    return keys.every((key) => this.known.has(key))
-      && (keys.length === this.known.size || this.families.some((family) => family.nodes.length === keys.length && family.nodes.includes(keys[0])));
-  }
-
-  declared(name, state) {
-    const value = state[this.variables.indexOf(name)];
-    return value ? { name: "", nodes: viewIsMap(value) ? viewKeys(value) : (value.parts ?? []).map((part) => plainText(part)) }
-      : { name, nodes: [this.settings.sets, this.settings.definedSets ?? {}].find((sets) => Object.hasOwn(sets, name))?.[name] ?? [] };
-  }
-
-  /** Returns the domains that look like sets of nodes. A smaller domain comes first, so that it names the nodes that it shares with a larger one. */
-  inferred(state) {
-    const domains = new Map();
-    this.variables.forEach((variable, at) => {
-      const value = state[at];
-      if (this.mayBeOfNodes(variable) && viewIsMap(value) && value.parts.length > 0 && (value.keys ?? []).every((key) => key.kind === "a")) {
-        const id = [...viewKeys(value)].sort().join("\n");
-        if (!domains.has(id)) {
-          const sets = [...Object.entries(this.settings.sets), ...Object.entries(this.settings.definedSets ?? {})];
-          const name = sets.find(([, elements]) => [...elements].sort().join("\n") === id)?.[0] ?? "";
-          domains.set(id, { name, nodes: viewKeys(value), value, variables: [] });
-        }
-        domains.get(id).variables.push(variable);
-      }
-    });
-    const processes = [...domains.values()].find((domain) => domain.variables.includes("pc"));
-    const chosen = [...domains.values()].filter((domain) => (processes
-      ? domain === processes || (domain.nodes.every((node) => processes.nodes.includes(node)) && (domain.value.kind !== "q" || this.looksLikeNodes(domain)))
-      : this.looksLikeNodes(domain)));
-    const isWithin = (domain) => chosen.some((other) => other.nodes.length > domain.nodes.length && other.nodes.includes(domain.nodes[0]));
-    // Two ranges of integers overlap by chance. The one with more variables is taken for the nodes.
-    const isOutdone = (domain) => !processes && /^\d+$/.test(domain.nodes[0])
-      && chosen.some((other) => /^\d+$/.test(other.nodes[0]) && other.variables.length > domain.variables.length);
-    const families = chosen.filter((domain) => !isOutdone(domain));
-    return [...families.filter(isWithin), ...families.filter((domain) => !isWithin(domain))];
-  }
-
-  looksLikeNodes({ name, nodes, value, variables }) {
-    if (VIEW_DATA.test(name)) {
-      return false;
-    }
-    if (value.kind === "r") {
-      const isNumbered = nodes.every((node) => /\d$/.test(node) && node.replace(/\d+$/, "") === nodes[0].replace(/\d+$/, ""));
-      return name !== "" || (value.parts.every((part) => part.kind === value.parts[0].kind)
-        && (isNumbered || nodes.every((node) => !this.painter.fieldNames.has(node))));
-    }
-    if (value.kind === "f" && !value.keys.some(viewIsNumber)) {
-      return true;
-    }
-    const isCounted = Object.entries(this.settings.numbers).some(([constant, number]) => number === nodes.length
-      && /^n$|node|proc|server|replica|client|thread|worker|peer/i.test(constant));
-    return nodes.length > 1 && (name !== "" || isCounted || variables.length > 1);
+    return viewIsMap(value) && viewKeys(value).every((key) => this.known.has(key));
   }
 
   isOfNodes(name, value) {

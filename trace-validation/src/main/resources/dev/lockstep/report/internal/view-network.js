@@ -1,8 +1,5 @@
 // Finds the messages in flight for the state view, and draws them and their arrows.
 
-const VIEW_NETWORK = /msg|message|^net|network|chan(nel)?s?$|^chan(nel)?[^g]|inbox|mailbox/i;
-/** The names of variables that keep messages which are no longer in flight, or facts about messages. */
-const VIEW_NOT_IN_FLIGHT = /hist|log|seen|rcvd|recvd|received|delivered|processed|handled|acked|lost|dropped|count|ids?$/i;
 /** The number of senders whose arrows fit side by side. */
 const VIEW_TRACKS = 6;
 
@@ -10,6 +7,7 @@ const VIEW_TRACKS = 6;
 class ViewNetwork {
   constructor(settings, variables, painter) {
     this.hints = settings.hints;
+    this.settings = settings;
     this.usual = settings.envelope;
     this.variables = variables;
     this.painter = painter;
@@ -20,8 +18,8 @@ class ViewNetwork {
   holders(state) {
     const placed = Object.values(this.hints.cards ?? {}).flat();
     return this.hints.network ?? this.variables.filter((name, at) => !placed.includes(name) && !Object.hasOwn(this.hints.variables ?? {}, name)
-      && !VIEW_NOT_IN_FLIGHT.test(name)
-      && (VIEW_NETWORK.test(name) ? this.isContainer(state[at]) && !this.isTopology(name, state[at]) : this.hasEnvelopes(name, state[at])));
+      && this.settings.carriers.includes(name)
+      && (this.settings.networks.includes(name) ? this.isContainer(state[at]) && !this.isTopology(name, state[at]) : this.hasEnvelopes(state[at])));
   }
 
   /** Returns whether a variable such as `network` holds only nodes, as links, neighbours or partitions do. */
@@ -41,10 +39,9 @@ class ViewNetwork {
   }
 
   /** Returns whether a variable with an ordinary name holds records that have a type, a sender and a receiver. */
-  hasEnvelopes(name, value) {
-    const records = value.kind === "s" ? value.parts : this.isBag(value) ? value.keys : [];
-    return !/sent|rec|deliver/i.test(name) && records.length > 0
-      && records.every((record) => Object.values(this.usual).every((fields) => this.field(record, fields)));
+  hasEnvelopes(value) {
+    return Object.values(this.usual).every((fields) => this.field(value, fields))
+      || (this.isBag(value) ? value.keys : value.parts ?? []).some((part) => this.hasEnvelopes(part));
   }
 
   field(value, names) {

@@ -5,8 +5,8 @@ const VIEW_CARDS = 16;
 
 class StateView {
   /**
-   * Creates an empty view. `settings` come from the Java class ViewSettings. Without hints, the nodes are inferred from `initialState`,
-   * or else from the first state that the view is given.
+   * Creates an empty view. `settings` come from the Java class ViewSettings. The cards are laid out for `initialState`,
+   * or else for the first state that the view is given.
    */
   constructor(settings, variables, initialState) {
     this.settings = settings;
@@ -33,12 +33,11 @@ class StateView {
     return this.layout.of(state, this.network.holders(state));
   }
 
-  /** Gives a card to each string of a definition, as in `Hub == "hub"`, that sends or receives a message. */
+  /** Gives a card to each name that a message has as its sender or receiver, as in `to |-> "hub"`. */
   addNamedEndpoints(state) {
     const { known, processes } = this.layout;
-    const named = this.settings.hints.nodes ? [] : (this.settings.strings ?? []).filter((name) => !known.has(name) && !processes.includes(name));
-    const ends = named.length ? [...this.network.find(state, known).values()].flatMap(({ from, to }) => [from, to]) : [];
-    processes.push(...new Set(named.filter((name) => ends.includes(name))));
+    const ends = this.settings.hints.nodes ? [] : [...this.network.find(state, known).values()].map(({ value }) => this.network.envelope(value));
+    processes.push(...new Set(ends.flatMap(({ from, to }) => [from, to]).filter((name) => name && !known.has(name) && !processes.includes(name))));
   }
 
   /** Returns the names of the processes that have a card. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.catalog.internal.Diagram;
+import dev.lockstep.diagram.internal.ViewHints;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
@@ -153,7 +154,7 @@ final class ViewHintsTest {
             Map.of());
 
     try (Spec spec = Spec.load(source)) {
-      JsonNode settings = ViewSettings.of(spec, source, Optional.of(diagram));
+      JsonNode settings = ViewSettings.of(spec, source, Optional.of(diagram), Map.of());
 
       assertThat(text(settings.path("hints")))
           .isEqualTo(
@@ -164,7 +165,7 @@ final class ViewHintsTest {
               "'order':['role','msgs']",
               "'processes':['tm']",
               "'sets':{'Server':['s1','s2']}",
-              "'numbers':{'N':2}",
+              "'families':[{'name':'Server','nodes':['s1','s2']}]",
               "'records':[['type','from']]");
     }
   }

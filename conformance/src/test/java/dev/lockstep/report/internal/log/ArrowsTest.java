@@ -69,7 +69,7 @@ final class ArrowsTest {
       for (int run = 0; run < RUNS && events < EVENTS; run++) {
         Recording<?> recording = beginning(simulation.record(seed, run));
         ValidatedRun validation = RecordedRuns.validate(validator, new RecordedSource(recording));
-        Roles roles = Roles.of(Optional.of(diagram), spec);
+        Roles roles = Roles.of(Optional.of(diagram), spec, RunTimeline.firstState(validation));
         RunTimeline drawing =
             new RunTimeline(
                 validation, Optional.empty(), roles, ParameterNames.NONE, EVENTS, Optional.empty());

@@ -88,7 +88,7 @@ public record CheckResult(
     CheckText text = new CheckText(output, StepNames.of(subject.source()));
     if (comparison.isEmpty()) {
       printSummary(subject.title(), output);
-      text.show(found, assessment.taggedWarnings(), subject.diagram());
+      text.show(found, assessment.taggedWarnings(), subject);
       text.showDeadlockHint(found);
     } else {
       PinnedComparison check = comparison.get();
@@ -97,7 +97,7 @@ public record CheckResult(
       output.line("  " + text.verdict(found) + assessment.reasonTag());
       output.line("  " + text.comparisonLine(check));
       check.differences().forEach(difference -> output.line("  " + output.style().bad(difference)));
-      text.show(found, assessment.taggedWarnings(), subject.diagram());
+      text.show(found, assessment.taggedWarnings(), subject);
     }
     new SearchReport(found, directoryNames).show(output);
   }

@@ -1,11 +1,11 @@
 package dev.lockstep.check.internal;
 
-import dev.lockstep.catalog.internal.Diagram;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.WarningPrinter;
 import dev.lockstep.diagram.internal.ChangeTable;
+import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.diagram.internal.SequenceDiagram;
 import dev.lockstep.diagram.internal.StepNames;
 import dev.lockstep.tlc.Verdict;
@@ -111,14 +111,14 @@ final class CheckText {
    * Prints the details of a verdict: the warnings, the values that the spec printed, and the
    * counterexample.
    */
-  void show(Conclusion result, List<String> warnings, Optional<Diagram> diagram) {
+  void show(Conclusion result, List<String> warnings, CheckSubject subject) {
     WarningPrinter.print(output, "", warnings);
     showPrintedValues(result.details().printed());
-    showRun(result.trace(), result.loopsBackTo(), diagram);
+    showRun(result.trace(), result.loopsBackTo(), subject);
   }
 
   /** Prints the run to the state in which the model cannot be evaluated. */
-  void show(String module, CheckException failure) {
+  void show(String module, CheckException failure, CheckSubject subject) {
     output.line(
         "%s  %s: TLC cannot go on%s"
             .formatted(
@@ -127,7 +127,7 @@ final class CheckText {
                 failure.run().isEmpty() ? "" : " after step " + failure.run().size()));
     WarningPrinter.print(output, "", failure.warnings());
     showPrintedValues(failure.printed());
-    showRun(failure.run(), OptionalInt.empty(), Optional.empty());
+    showRun(failure.run(), OptionalInt.empty(), subject);
     if (!failure.evaluating().isEmpty()) {
       output.line("");
       output.line("it was evaluating, from the outermost expression to the innermost:");
@@ -149,7 +149,7 @@ final class CheckText {
     }
   }
 
-  private void showRun(List<TraceStep> steps, OptionalInt loopsBackTo, Optional<Diagram> diagram) {
+  private void showRun(List<TraceStep> steps, OptionalInt loopsBackTo, CheckSubject subject) {
     if (steps.isEmpty()) {
       return;
     }
@@ -160,8 +160,12 @@ final class CheckText {
       return;
     }
     ChangeTable.lines(steps, loopsBackTo, width, names).forEach(output::line);
-    List<String> drawing = SequenceDiagram.lines(steps, loopsBackTo, diagram, width);
-    if (!drawing.isEmpty() && steps.size() > 1) {
+    if (steps.size() == 1) {
+      return;
+    }
+    Roles roles = Roles.of(subject.diagram(), subject.source(), steps.getFirst().state());
+    List<String> drawing = SequenceDiagram.lines(steps, loopsBackTo, roles, width);
+    if (!drawing.isEmpty()) {
       output.line("");
       drawing.forEach(output::line);
     }

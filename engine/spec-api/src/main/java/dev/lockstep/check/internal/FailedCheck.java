@@ -11,7 +11,7 @@ public record FailedCheck(String name, CheckSubject subject, CheckException fail
 
   /** Prints the warnings, and the run to the state with the error. */
   public void print(TextOutput output) {
-    new CheckText(output, StepNames.of(subject.source())).show(name, failure);
+    new CheckText(output, StepNames.of(subject.source())).show(name, failure, subject);
   }
 
   /** Returns the same details as JSON. */

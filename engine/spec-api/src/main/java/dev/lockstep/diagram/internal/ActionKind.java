@@ -32,7 +32,7 @@ public enum ActionKind {
   }
 
   /** Returns the kind that the first telling word of an action's name suggests. */
-  static ActionKind guess(String action) {
+  private static ActionKind guess(String action) {
     return WORDS
         .matcher(action)
         .results()
@@ -45,8 +45,9 @@ public enum ActionKind {
   private static ActionKind ofWord(String word) {
     return switch (word) {
       case "crash", "crashes" -> CRASH;
-      case "lose", "drop" -> LOSS;
-      case "corrupt", "cut", "destroy", "duplicate", "fault", "halt", "omit", "partition" -> FAULT;
+      case "lose", "loss", "lost", "drop" -> LOSS;
+      case "corrupt", "cut", "destroy", "dup", "duplicate", "fault", "halt", "omit", "partition" ->
+          FAULT;
       case "heal", "recover", "recovers", "restart", "restarts" -> REPAIR;
       default -> STEP;
     };

@@ -4,67 +4,139 @@ import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import dev.lockstep.value.TlaValue.RecordOf;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The effect of one step on the messages in flight. Messages with equal values count as the same
- * message. If a message is an argument of the step, it counts as either received or lost, even if
- * it stays in the network. If the network keeps delivered messages, a message can be received
- * again.
+ * The process that takes one step, and the step's effect on the messages in flight. Messages with
+ * equal values count as the same message. If the network keeps delivered messages, a message can be
+ * received again. A message is lost only if the view declares the action a fault, or if no process
+ * is known to take the step, and the step changes nothing else.
  *
+ * @param actor the acting process, or empty if the network or an unknown process takes the step
  * @param received the messages that the acting process receives
- * @param lost the messages that leave the network without being received in this step
+ * @param lost the messages that are lost
+ * @param removed the messages that leave the network for an unknown reason
  * @param copied the messages that the network duplicates
  * @param sent the messages that the step adds to the network, listed once for each added copy. In a
  *     spec without a network, a step that has a route is itself the message
+ * @param inFlight the messages in flight after the step, each with its number of copies
  */
 public record Exchange(
-    List<RecordOf> received, List<RecordOf> lost, List<RecordOf> copied, List<RecordOf> sent) {
-
-  /** Copies the lists. */
-  public Exchange {
-    received = List.copyOf(received);
-    lost = List.copyOf(lost);
-    copied = List.copyOf(copied);
-    sent = List.copyOf(sent);
-  }
+    Optional<String> actor,
+    List<RecordOf> received,
+    List<RecordOf> lost,
+    List<RecordOf> removed,
+    List<RecordOf> copied,
+    List<RecordOf> sent,
+    SortedMap<TlaValue, Integer> inFlight) {
 
   /**
-   * Computes the effect of a step on the messages in flight.
+   * Examines a step between two states.
    *
-   * @param lane the acting process, or empty if the network takes the step
-   * @param before the messages in flight before the step, each with its number of copies
-   * @param after the messages in flight after the step
+   * @param node the node that has logged the step, if there is one
    */
   public static Exchange of(
       Roles roles,
       ActionCall action,
-      Optional<String> lane,
-      SortedMap<TlaValue, Integer> before,
-      SortedMap<TlaValue, Integer> after) {
+      Optional<String> node,
+      Map<String, TlaValue> from,
+      Map<String, TlaValue> to) {
+    SortedMap<TlaValue, Integer> before = roles.byChannel(from);
+    SortedMap<TlaValue, Integer> after = roles.byChannel(to);
     List<RecordOf> gone = bagDifference(before, after);
     List<RecordOf> added = bagDifference(after, before);
-    if (lane.isEmpty()) {
-      List<RecordOf> copied =
-          added.stream().filter(message -> before.containsKey(message)).toList();
-      List<RecordOf> sent = added.stream().filter(message -> !before.containsKey(message)).toList();
-      return new Exchange(List.of(), gone, copied, sent);
+    ActionKind kind = roles.kind(action);
+    boolean changesOnlyMessages =
+        (gone.isEmpty() != added.isEmpty())
+            && (gone.isEmpty() ? to : from)
+                .entrySet().stream()
+                    .filter(each -> !Objects.equals(from.get(each.getKey()), to.get(each.getKey())))
+                    .map(each -> Map.ofEntries(each))
+                    .noneMatch(variable -> roles.byChannel(variable).isEmpty());
+    Optional<String> actor;
+    if (kind == ActionKind.LOSS && !gone.isEmpty()) {
+      actor = Optional.empty();
+    } else if (roles.declaresActor(action)) {
+      actor = roles.lane(action);
+    } else if (changesOnlyMessages
+        && node.isEmpty()
+        && added.stream().map(Roles::withoutChannel).allMatch(action.arguments()::contains)
+        && before.keySet().containsAll(added)
+        && !roles.isOfProcess(action)) {
+      // The step only removes messages, or only copies the message that it is given.
+      actor = Optional.empty();
+    } else {
+      actor =
+          changedProcess(from.get("pc"), to.get("pc"))
+              .or(() -> guessActor(roles, action, gone, added))
+              .or(() -> node.filter(_ -> !kind.isFault() || kind == ActionKind.CRASH));
     }
     List<RecordOf> received = new ArrayList<>();
-    // A process that crashes loses the messages that have arrived there.
-    if (ActionKind.guess(action.name()) != ActionKind.CRASH) {
-      received.addAll(roles.received(action, lane.get(), before, gone));
+    List<RecordOf> copied = new ArrayList<>();
+    if (actor.isEmpty()) {
+      added.stream().filter(before::containsKey).forEach(copied::add);
+      added.removeAll(copied);
+    } else if (roles.areKnown() ? kind != ActionKind.CRASH : !kind.isFault()) {
+      received.addAll(roles.received(action, actor.get(), before, gone));
       for (RecordOf message : gone) {
-        if (!received.contains(message) && roles.canArriveAt(message, lane.get())) {
+        if (!received.contains(message) && roles.canArriveAt(message, actor.get())) {
           received.add(message);
         }
       }
     }
     gone.removeAll(received);
-    roles.asMessage(action).ifPresent(added::add);
-    return new Exchange(received, gone, List.of(), added);
+    roles.asMessage(action).filter(_ -> actor.isPresent()).ifPresent(added::add);
+    boolean isLoss =
+        (kind.isFault() && roles.declaresKinds())
+            || (changesOnlyMessages && actor.isEmpty() && !roles.isOfProcess(action));
+    List<RecordOf> none = List.of();
+    return new Exchange(
+        actor, received, isLoss ? gone : none, isLoss ? none : gone, copied, added, after);
+  }
+
+  /** Returns whether the network takes the step, and only loses messages in it. */
+  public boolean isLoss() {
+    return actor.isEmpty() && !lost.isEmpty() && copied.isEmpty() && sent.isEmpty();
+  }
+
+  /** Returns the only process whose program counter changes. */
+  private static Optional<String> changedProcess(
+      @Nullable TlaValue before, @Nullable TlaValue after) {
+    return before == null || after == null || after instanceof TlaValue.SetOf
+        ? Optional.empty()
+        : only(
+            ValueChange.of(before, after).parts(),
+            part -> Optional.of(part.key()).filter(Roles::isAtom).map(Roles::word));
+  }
+
+  /**
+   * Returns the receiver of the removed messages, or else the process that the action names, or
+   * else the sender of the added messages. In {@code SendTo(r)}, r names only the receiver.
+   */
+  private static Optional<String> guessActor(
+      Roles roles, ActionCall action, List<RecordOf> gone, List<RecordOf> added) {
+    Optional<String> named = roles.lane(action);
+    if (roles.kind(action).isFault() || roles.hasFixedLane(action)) {
+      return named;
+    }
+    return only(gone, roles::to)
+        .or(() -> named.filter(lane -> !only(added, roles::to).equals(named)))
+        .or(() -> only(added, roles::from))
+        .or(() -> named);
+  }
+
+  /** Returns the name that all items have, if there is one. */
+  private static <T> Optional<String> only(
+      Collection<T> items, Function<T, Optional<String>> name) {
+    List<Optional<String>> names = items.stream().map(name).distinct().toList();
+    return names.size() == 1 ? names.getFirst() : Optional.empty();
   }
 
   /** Returns the bag difference {@code more - less}, with one element for each extra copy. */

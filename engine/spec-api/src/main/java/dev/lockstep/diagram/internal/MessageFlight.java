@@ -18,7 +18,9 @@ public final class MessageFlight {
     LOST,
     UNDER_WAY,
     /** The spec records only that the message was sent. The arrow ends in the same row. */
-    SENT
+    SENT,
+    /** The message has left the network, but is not known to be received or lost. */
+    REMOVED
   }
 
   final String label;

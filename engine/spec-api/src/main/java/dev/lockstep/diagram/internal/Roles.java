@@ -1,43 +1,65 @@
 package dev.lockstep.diagram.internal;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.lockstep.catalog.internal.Diagram;
 import dev.lockstep.tlc.Spec;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.names.ActionNames;
+import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import dev.lockstep.value.TlaValue.FunctionOf;
 import dev.lockstep.value.TlaValue.Int;
 import dev.lockstep.value.TlaValue.ModelValue;
 import dev.lockstep.value.TlaValue.RecordOf;
-import dev.lockstep.value.TlaValue.SequenceOf;
-import dev.lockstep.value.TlaValue.SetOf;
 import dev.lockstep.value.TlaValue.Str;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Determines which process takes an action, which values are messages, and who sends and receives
- * each message. A protocol of the catalog declares these facts in its {@link Diagram}. If a spec
- * has no diagram, {@link RoleHeuristics} infers the facts from the names of actions, constants and
- * fields.
+ * Determines which process an action names, which values are messages, and who sends and receives
+ * each message. A protocol of the catalog declares these facts in its {@link Diagram}, and any spec
+ * can declare them in its view. The rest is guessed from {@link Nodes}, {@link MessageFields} and
+ * the names of actions and variables. Instances are immutable and thread-safe.
  */
 public final class Roles {
 
-  private static final String ANY = "*";
+  /** The names of variables that hold messages in flight. */
+  public static final Pattern NETWORK =
+      Pattern.compile("(?i)msg|message|^net|network|chan(nel)?s?$|^chan(nel)?[^g]|inbox|mailbox");
 
   /**
-   * The maximum size of a constant set whose idle processes get a lane. In a larger set, only the
+   * The names of variables that keep messages which are no longer in flight, or facts about them.
+   */
+  public static final Pattern NOT_IN_FLIGHT =
+      Pattern.compile(
+          "(?i)hist|log|seen|rcvd|recvd|received|delivered|processed|handled|acked|lost|dropped"
+              + "|count|ids?$|^sent$");
+
+  private static final Pattern INITIALS = Pattern.compile("^[A-Z]{2,}(?=[A-Z][a-z])");
+  private static final Pattern RECEIPT =
+      Pattern.compile("(?i)rcv|recv|receiv|handle|deliver|process");
+  private static final String ANY = "*";
+
+  /** The field that tells equal messages in different channels apart. No spec can write it. */
+  private static final String CHANNEL = "@channel";
+
+  /**
+   * The maximum size of a set of nodes whose idle processes get a lane. In a larger set, only the
    * processes that act get one.
    */
   private static final int MAX_SET_SIZE_FOR_IDLE_LANES = 12;
@@ -48,40 +70,58 @@ public final class Roles {
           .thenComparing(Comparator.naturalOrder());
 
   private final Optional<Diagram> diagram;
-  private final Optional<RoleHeuristics> guess;
-  private final List<Set<String>> families;
+  private final JsonNode hints;
+  private final Nodes nodes;
 
-  private Roles(
-      Optional<Diagram> diagram, Optional<RoleHeuristics> guess, List<Set<String>> families) {
+  /** The processes that have a fixed name, in the order of their lanes. */
+  private final List<String> fixed;
+
+  private Roles(Optional<Diagram> diagram, JsonNode hints, Nodes nodes, List<String> guessed) {
     this.diagram = diagram;
-    this.guess = guess;
-    this.families = families;
+    this.hints = hints;
+    this.nodes = nodes;
+    this.fixed = diagram.map(known -> List.copyOf(known.actors().values())).orElse(guessed);
   }
 
-  /**
-   * Returns the roles that {@code diagram} declares. Without a diagram, the first argument of an
-   * action is the acting process.
-   */
+  /** Returns the roles that {@code diagram} declares, for a spec that has no view. */
   public static Roles of(Optional<Diagram> diagram) {
-    return new Roles(diagram, Optional.empty(), List.of());
+    return new Roles(diagram, MissingNode.getInstance(), Nodes.NONE, List.of());
   }
 
-  /**
-   * Returns the roles that {@code diagram} declares or, without a diagram, the roles that the names
-   * in {@code spec} suggest.
-   */
-  public static Roles of(Optional<Diagram> diagram, Spec spec) {
-    List<Set<String>> families = new ArrayList<>();
-    for (TlaValue constant : spec.constants().values()) {
-      if (constant instanceof SetOf set && set.elements().stream().allMatch(Roles::isAtom)) {
-        families.add(set.elements().stream().map(Roles::word).collect(Collectors.toSet()));
-      }
+  /** Returns the roles in a run from {@code start}. Initials such as TM may name one process. */
+  public static Roles of(Optional<Diagram> diagram, Spec spec, Map<String, TlaValue> start) {
+    JsonNode hints =
+        spec instanceof InspectableSpec loaded ? hints(loaded.source()) : MissingNode.getInstance();
+    // The initials of an action without parameters, as in TMCommit, can only name one process.
+    List<String> single =
+        ActionNames.principalActions(spec).entrySet().stream()
+            .filter(action -> action.getValue().isEmpty())
+            .flatMap(action -> initials(action.getKey()).stream())
+            .toList();
+    return new Roles(diagram, hints, new Nodes(spec, hints, start), single);
+  }
+
+  /** Returns the roles of a spec, which is loaded only if they must be guessed. */
+  public static Roles of(
+      Optional<Diagram> diagram, SpecSource source, Map<String, TlaValue> start) {
+    if (diagram.isPresent()) {
+      return new Roles(diagram, hints(source), Nodes.NONE, List.of());
     }
-    Optional<RoleHeuristics> guess =
-        diagram.isPresent()
-            ? Optional.empty()
-            : Optional.of(RoleHeuristics.of(ActionNames.principalActions(spec), families));
-    return new Roles(diagram, guess, families);
+    try (Spec spec = Spec.load(source)) {
+      return of(diagram, spec, start);
+    } catch (SpecException e) {
+      // A run can be shown without its nodes.
+      return of(diagram);
+    }
+  }
+
+  private static JsonNode hints(SpecSource source) {
+    try {
+      return ViewHints.withAnyNames(source).merged();
+    } catch (SpecException e) {
+      // The reports and the playground say what is wrong with the view.
+      return MissingNode.getInstance();
+    }
   }
 
   /** Returns whether the roles are declared by a diagram instead of being guessed. */
@@ -89,58 +129,83 @@ public final class Roles {
     return diagram.isPresent();
   }
 
+  /** Returns the kind of an action. */
+  public ActionKind kind(ActionCall action) {
+    return ActionKind.of(hints, action.name());
+  }
+
+  boolean declaresKinds() {
+    return hints.has("actions");
+  }
+
+  /** Returns whether the diagram or the view says which process takes an action, if any. */
+  public boolean declaresActor(ActionCall action) {
+    return diagram.isPresent() || hints.path("actors").has(action.name());
+  }
+
+  /** Returns whether the view or the name of an action says that it is no fault of the network. */
+  boolean isOfProcess(ActionCall action) {
+    return kind(action) == ActionKind.CRASH
+        || (!kind(action).isFault()
+            && !diagram.isPresent()
+            && (declaresKinds() || hasFixedLane(action) || RECEIPT.matcher(action.name()).find()));
+  }
+
+  boolean hasFixedLane(ActionCall action) {
+    return initials(action.name()).filter(fixed::contains).isPresent();
+  }
+
+  private static Optional<String> initials(String action) {
+    return INITIALS.matcher(action).results().findFirst().map(MatchResult::group);
+  }
+
   /**
-   * Returns the given lanes together with the other elements of the same constant sets. A process
-   * that never acts still matters to the run.
+   * Returns the given lanes together with the other nodes of the same sets. A process that never
+   * acts still matters to the run.
    */
   public Set<String> withIdle(Set<String> lanes) {
     Set<String> all = new HashSet<>(lanes);
-    for (Set<String> family : families) {
-      if (family.size() <= MAX_SET_SIZE_FOR_IDLE_LANES && !Collections.disjoint(family, lanes)) {
-        all.addAll(family);
+    for (Nodes.Family family : nodes.families()) {
+      if (family.nodes().size() <= MAX_SET_SIZE_FOR_IDLE_LANES
+          && !Collections.disjoint(family.nodes(), lanes)) {
+        all.addAll(family.nodes());
       }
     }
     return all;
   }
 
-  private boolean isElement(String lane) {
-    return families.stream().anyMatch(family -> family.contains(lane));
-  }
-
   /**
-   * Returns the lanes in display order: first the processes with a fixed name, then the elements of
-   * constant sets, and then the lanes that appear only in the log, such as the network.
+   * Returns the lanes in display order: first the processes with a fixed name, then the nodes, and
+   * then the lanes that appear only in messages or in the log, such as the network.
    */
   public List<String> ordered(Collection<String> lanes) {
-    List<String> named =
-        diagram
-            .map(hints -> List.copyOf(hints.actors().values()))
-            .or(() -> guess.map(RoleHeuristics::singletonProcesses))
-            .orElse(List.of())
-            .stream()
-            .filter(lanes::contains)
-            .distinct()
-            .toList();
-    Comparator<String> elementsFirst = Comparator.comparing(lane -> !isElement(lane));
+    Comparator<String> nodesFirst = Comparator.comparing(lane -> !nodes.contains(lane));
     return Stream.concat(
-            named.stream(),
-            lanes.stream()
-                .filter(lane -> !named.contains(lane))
-                .distinct()
-                .sorted(elementsFirst.thenComparing(NATURAL)))
+            fixed.stream().filter(lanes::contains),
+            lanes.stream().sorted(nodesFirst.thenComparing(NATURAL)))
+        .distinct()
         .toList();
   }
 
-  /** Returns the process that takes {@code action}, or an empty result if the network takes it. */
+  /**
+   * Returns the process that an action names. If the states of the step are known, {@link
+   * Exchange#actor} is more exact.
+   */
   public Optional<String> lane(ActionCall action) {
-    if (guess.isPresent()) {
-      return guess.get().lane(action);
+    if (!declaresActor(action)) {
+      return initials(action.name())
+          .filter(fixed::contains)
+          .or(() -> nodes.among(action))
+          .or(
+              () ->
+                  action.arguments().stream()
+                      .filter(argument -> argument instanceof RecordOf && !kind(action).isFault())
+                      .flatMap(argument -> to((RecordOf) argument).stream())
+                      .findFirst());
     }
-    if (diagram.isEmpty()) {
-      return argument(action, 1);
-    }
-    return actor(action)
-        .map(actor -> diagram.get().actors().get(actor))
+    return Optional.ofNullable(hints.path("actors").path(action.name()).textValue())
+        .or(() -> actor(action).flatMap(actor -> diagram.map(known -> known.actors().get(actor))))
+        .filter(place -> !place.isEmpty())
         .flatMap(
             place ->
                 place.startsWith("$")
@@ -149,27 +214,12 @@ public final class Roles {
   }
 
   /**
-   * Returns the process that takes {@code action}. If the roles are guessed and the guess finds no
-   * process, the result is the node that logged the event, unless the network takes the action.
-   *
-   * @param node the node of the event in the log
-   */
-  public Optional<String> lane(ActionCall action, Optional<String> node) {
-    return lane(action)
-        .or(
-            () ->
-                guess.isPresent() && !RoleHeuristics.isNetworkAction(action)
-                    ? node
-                    : Optional.empty());
-  }
-
-  /**
    * Returns the longest declared prefix of the action's name. The prefix identifies the acting
    * process.
    */
   private Optional<String> actor(ActionCall action) {
     return diagram.stream()
-        .flatMap(hints -> hints.actors().keySet().stream())
+        .flatMap(known -> known.actors().keySet().stream())
         .filter(actor -> actor.equals(ANY) || action.name().startsWith(actor))
         .max(Comparator.<String>comparingInt(actor -> actor.equals(ANY) ? 0 : actor.length()));
   }
@@ -183,46 +233,66 @@ public final class Roles {
   /** Returns the messages in flight, each with the number of its copies. */
   public SortedMap<TlaValue, Integer> messages(Map<String, TlaValue> state) {
     SortedMap<TlaValue, Integer> found = new TreeMap<>(TlaValue.ORDER);
-    if (diagram.isPresent()) {
-      TlaValue network = state.get(diagram.get().network());
-      if (network != null) {
-        collect(network, 1, found);
-      }
-    } else if (guess.isPresent()) {
-      state.forEach(
-          (variable, value) -> {
-            if (RoleHeuristics.mayHoldMessages(variable, value)) {
-              collect(value, 1, found);
-            }
-          });
-    }
+    byChannel(state).forEach((message, n) -> found.merge(withoutChannel(message), n, Integer::sum));
     return found;
+  }
+
+  /** Returns the messages in flight. If a guessed one names no receiver, it gets its channel. */
+  SortedMap<TlaValue, Integer> byChannel(Map<String, TlaValue> state) {
+    SortedMap<TlaValue, Integer> found = new TreeMap<>(TlaValue.ORDER);
+    state.forEach(
+        (variable, value) -> {
+          boolean isDeclared = diagram.isPresent() || hints.has("network");
+          if (diagram.isPresent()
+              ? diagram.get().network().equals(variable)
+              : isDeclared
+                  ? hints.path("network").valueStream().anyMatch(n -> n.asText().equals(variable))
+                  : !NOT_IN_FLIGHT.matcher(variable).find()) {
+            collect(
+                TlaValue.sequence(List.of(value)),
+                "",
+                isDeclared || NETWORK.matcher(variable).find(),
+                found);
+          }
+        });
+    return found;
+  }
+
+  private RecordOf inChannel(RecordOf message, String channel) {
+    if (diagram.isPresent() || to(message).isPresent()) {
+      return message;
+    }
+    SortedMap<String, TlaValue> fields = new TreeMap<>(message.fields());
+    fields.put(CHANNEL, TlaValue.of(channel));
+    return new RecordOf(fields);
+  }
+
+  /** Returns a message of an {@link Exchange} as the spec has it. */
+  public static TlaValue withoutChannel(TlaValue message) {
+    if (!(message instanceof RecordOf record && record.fields().containsKey(CHANNEL))) {
+      return message;
+    }
+    SortedMap<String, TlaValue> fields = new TreeMap<>(record.fields());
+    fields.remove(CHANNEL);
+    return new RecordOf(fields);
   }
 
   /**
    * Collects the messages in sets, sequences and bags, including those that are kept per channel.
+   *
+   * @param isNetwork whether the variable is known as a network. In any other, a message must have
+   *     a type, a sender and a receiver
    */
-  private void collect(TlaValue value, int times, SortedMap<TlaValue, Integer> found) {
-    switch (value) {
-      case RecordOf record when isMessage(record) -> found.merge(record, times, Integer::sum);
-      case RecordOf record -> record.fields().values().forEach(field -> collect(field, 1, found));
-      case SetOf set -> set.elements().forEach(element -> collect(element, 1, found));
-      case SequenceOf sequence ->
-          sequence.elements().forEach(element -> collect(element, 1, found));
-      case FunctionOf function ->
-          function
-              .mappings()
-              .forEach(
-                  (key, mapped) -> {
-                    if (mapped instanceof Int count) {
-                      if (count.value() > 0) {
-                        collect(key, count.value(), found);
-                      }
-                    } else {
-                      collect(mapped, 1, found);
-                    }
-                  });
-      default -> {}
+  private void collect(
+      TlaValue value, String channel, boolean isNetwork, Map<TlaValue, Integer> found) {
+    for (Map.Entry<TlaValue, TlaValue> entry : ValueChange.entries(value)) {
+      int copies = value instanceof FunctionOf && entry.getValue() instanceof Int(int n) ? n : -1;
+      TlaValue part = copies < 0 ? entry.getValue() : entry.getKey();
+      if (copies != 0 && part instanceof RecordOf record && isMessage(record, isNetwork)) {
+        found.merge(inChannel(record, channel), Math.abs(copies), Integer::sum);
+      } else if (copies != 0 && !isAtom(part)) {
+        collect(part, channel + "/" + entry.getKey(), isNetwork, found);
+      }
     }
   }
 
@@ -231,16 +301,17 @@ public final class Roles {
    * hold channels by sender, so a message must have a type, both endpoints, or a field that names
    * its sender, as a broadcast has.
    */
-  private boolean isMessage(RecordOf record) {
-    return guess.isPresent()
-        ? RoleHeuristics.isMessage(record)
-        : route(record)
-            .filter(
-                route ->
-                    type(record).isPresent()
-                        || (from(record).isPresent()
-                            && (to(record).isPresent() || route.from().startsWith("$"))))
-            .isPresent();
+  private boolean isMessage(RecordOf record, boolean isNetwork) {
+    if (!isNetwork) {
+      return type(record).isPresent() && from(record).isPresent() && to(record).isPresent();
+    }
+    return route(record)
+        .map(
+            route ->
+                type(record).isPresent()
+                    || (from(record).isPresent()
+                        && (to(record).isPresent() || route.from().startsWith("$"))))
+        .orElseGet(() -> diagram.isEmpty() && MessageFields.isMessage(record));
   }
 
   /**
@@ -251,52 +322,48 @@ public final class Roles {
     SortedMap<String, TlaValue> fields = new TreeMap<>(Map.of("type", TlaValue.of(action.name())));
     action.arguments().forEach(argument -> fields.put(String.valueOf(fields.size()), argument));
     return diagram
-        .filter(hints -> hints.network().isEmpty())
-        .map(hints -> new RecordOf(fields))
+        .filter(known -> known.network().isEmpty())
+        .map(_ -> new RecordOf(fields))
         .filter(message -> from(message).isPresent() && to(message).isPresent());
   }
 
   /** Returns the label of a message, which is its type if it has one. */
   public String label(RecordOf message) {
-    return (guess.isPresent() ? RoleHeuristics.type(message) : type(message)).orElse("message");
+    return type(message).orElse("message");
   }
 
-  private static Optional<String> type(RecordOf message) {
-    return Optional.ofNullable(message.fields().get("type")).filter(Roles::isAtom).map(Roles::word);
+  private Optional<String> type(RecordOf message) {
+    return MessageFields.word(message, diagram.isEmpty() ? MessageFields.TYPES : List.of("type"));
   }
 
-  /**
-   * Returns the sender that the message names. The result may be empty if the roles are guessed.
-   */
+  /** Returns the sender that the message names, if it names one. */
   public Optional<String> from(RecordOf message) {
-    return guess.isPresent()
-        ? RoleHeuristics.from(message)
-        : route(message).flatMap(route -> resolveEndpoint(route.from(), message));
+    return endpoint(route(message).map(Diagram.Route::from), MessageFields.SENDERS, message);
   }
 
-  /**
-   * Returns the receiver that the message names. The result may be empty if the roles are guessed.
-   */
+  /** Returns the receiver that the message names, if it names one. */
   public Optional<String> to(RecordOf message) {
-    return guess.isPresent()
-        ? RoleHeuristics.to(message)
-        : route(message).flatMap(route -> resolveEndpoint(route.to(), message));
+    return endpoint(route(message).map(Diagram.Route::to), MessageFields.RECEIVERS, message);
   }
 
   private Optional<Diagram.Route> route(RecordOf message) {
-    return diagram.flatMap(
-        hints ->
-            type(message)
-                .map(type -> hints.messages().get(type))
-                .or(() -> Optional.ofNullable(hints.messages().get(ANY))));
+    String type = type(message).orElse(ANY);
+    if (diagram.isPresent()) {
+      Map<String, Diagram.Route> routes = diagram.get().messages();
+      return Optional.ofNullable(routes.getOrDefault(type, routes.get(ANY)));
+    }
+    JsonNode routes = hints.path("routes");
+    return Optional.ofNullable(routes.get(routes.has(type) ? type : ANY))
+        .map(route -> new Diagram.Route(route.path("from").asText(), route.path("to").asText()));
   }
 
-  private static Optional<String> resolveEndpoint(String place, RecordOf message) {
-    return place.startsWith("$")
-        ? Optional.ofNullable(message.fields().get(place.substring(1)))
-            .filter(Roles::isAtom)
-            .map(Roles::word)
-        : Optional.of(place);
+  private Optional<String> endpoint(Optional<String> place, List<String> usual, RecordOf message) {
+    if (place.orElse("").isEmpty()) {
+      return MessageFields.word(message, diagram.isEmpty() ? usual : List.of());
+    }
+    return place.get().startsWith("$")
+        ? MessageFields.word(message, List.of(place.get().substring(1)))
+        : place;
   }
 
   /**
@@ -315,10 +382,8 @@ public final class Roles {
    */
   public List<RecordOf> received(
       ActionCall action, String lane, SortedMap<TlaValue, Integer> inFlight) {
-    SortedMap<TlaValue, Integer> records = new TreeMap<>(inFlight);
-    records.keySet().removeIf(message -> !(message instanceof RecordOf));
     return received(
-        action, lane, records, records.keySet().stream().map(RecordOf.class::cast).toList());
+        action, lane, inFlight, inFlight.keySet().stream().map(RecordOf.class::cast).toList());
   }
 
   /**
@@ -334,44 +399,48 @@ public final class Roles {
       String lane,
       SortedMap<TlaValue, Integer> inFlight,
       Collection<RecordOf> gone) {
-    if (diagram
-        .map(hints -> hints.receipts().get(action.name()))
-        .filter(String::isEmpty)
-        .isPresent()) {
+    Optional<String> declared = diagram.map(known -> known.receipts().get(action.name()));
+    if (declared.filter(String::isEmpty).isPresent()) {
       // The action takes its message from a local buffer, although a copy may still be in flight.
       return List.of();
     }
     List<RecordOf> named =
-        action.arguments().stream()
-            .filter(argument -> inFlight.containsKey(argument))
+        inFlight.keySet().stream()
+            .filter(message -> action.arguments().contains(withoutChannel(message)))
             .map(RecordOf.class::cast)
             .filter(message -> canArriveAt(message, lane))
             .toList();
-    if (!named.isEmpty()) {
-      return named;
+    if (!named.isEmpty()
+        || !(diagram.isPresent() ? declared.isPresent() : RECEIPT.matcher(action.name()).find())) {
+      // Equal messages may be in the channels of other processes.
+      return named.size() > action.arguments().stream().filter(RecordOf.class::isInstance).count()
+          ? named.stream().filter(gone::contains).toList()
+          : named;
     }
+    List<String> others =
+        action.arguments().stream().map(Roles::word).filter(word -> !word.equals(lane)).toList();
     List<RecordOf> possible =
-        guess.isPresent()
-            ? guess.get().received(action, lane, inFlight.keySet())
-            : declaredReceipts(action, lane, inFlight.keySet());
+        inFlight.keySet().stream()
+            .map(RecordOf.class::cast)
+            .filter(message -> canArriveAt(message, lane))
+            .filter(
+                message ->
+                    declared.isPresent()
+                        ? type(message).equals(declared)
+                            && (others.isEmpty()
+                                || from(message).filter(others::contains).isPresent())
+                        : isNamedBy(action, lane, message))
+            .toList();
     return possible.size() <= 1 ? possible : possible.stream().filter(gone::contains).toList();
   }
 
-  private List<RecordOf> declaredReceipts(
-      ActionCall action, String lane, Collection<TlaValue> inFlight) {
-    Optional<String> type = diagram.map(hints -> hints.receipts().get(action.name()));
-    List<String> others = otherArguments(action, lane);
-    return inFlight.stream()
-        .map(RecordOf.class::cast)
-        .filter(message -> type.isPresent() && type(message).equals(type))
-        .filter(message -> canArriveAt(message, lane))
-        .filter(message -> others.isEmpty() || from(message).filter(others::contains).isPresent())
-        .toList();
-  }
-
-  /** Returns the action's arguments other than {@code lane}, as text. */
-  static List<String> otherArguments(ActionCall action, String lane) {
-    return action.arguments().stream().map(Roles::word).filter(word -> !word.equals(lane)).toList();
+  /** Returns whether an action names the type of a message, and all nodes in it. */
+  private boolean isNamedBy(ActionCall action, String lane, RecordOf message) {
+    String name = action.name().toLowerCase(Locale.ROOT);
+    return type(message).filter(type -> name.contains(type.toLowerCase(Locale.ROOT))).isPresent()
+        && message.fields().values().stream()
+            .filter(field -> nodes.contains(word(field)) && !word(field).equals(lane))
+            .allMatch(action.arguments()::contains);
   }
 
   /** Returns whether a value is a string, a model value or an integer. */

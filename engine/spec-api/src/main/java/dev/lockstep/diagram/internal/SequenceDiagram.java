@@ -1,6 +1,5 @@
 package dev.lockstep.diagram.internal;
 
-import dev.lockstep.catalog.internal.Diagram;
 import dev.lockstep.diagram.internal.TextRows.Event;
 import dev.lockstep.diagram.internal.TextRows.Fault;
 import dev.lockstep.diagram.internal.TextRows.Loss;
@@ -55,17 +54,15 @@ public final class SequenceDiagram {
    * can be identified.
    *
    * @param loopsBackTo the index of the step that follows the last one, if the run is infinite
-   * @param diagram declares the acting processes and the routes of messages. Without it, the first
-   *     argument of each action is the acting process, and no arrows are drawn.
    * @param width the width of the diagram in characters; longer labels are truncated
    */
   public static List<String> lines(
-      List<TraceStep> steps, OptionalInt loopsBackTo, Optional<Diagram> diagram, int width) {
+      List<TraceStep> steps, OptionalInt loopsBackTo, Roles roles, int width) {
     Optional<String> end =
         loopsBackTo.isPresent()
             ? Optional.of(ChangeTable.describeLoop(loopsBackTo.getAsInt(), steps.size()))
             : Optional.empty();
-    TextRows rows = new TextRows(steps, 2, List.of(), Roles.of(diagram));
+    TextRows rows = new TextRows(steps, 2, List.of(), roles);
     return drawing(rows, steps.size(), width, end).lines();
   }
 

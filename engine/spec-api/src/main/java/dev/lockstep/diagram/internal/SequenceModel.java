@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +30,7 @@ public final class SequenceModel {
 
   private record Channel(@Nullable String from, @Nullable String to) {}
 
-  private final Function<RecordOf, String> label;
-  private final Function<RecordOf, Optional<String>> from;
-  private final Function<RecordOf, Optional<String>> to;
+  private final Roles roles;
   private final List<MessageFlight> flights = new ArrayList<>();
 
   /** For each message, all its copies since it was last sent as a new message. */
@@ -42,21 +39,17 @@ public final class SequenceModel {
   /** For each channel, the latest row in which a message that has since been received was sent. */
   private final Map<Channel, Integer> latestReceivedSendRow = new HashMap<>();
 
-  /** Creates a model from functions that read a message, and the messages that are in flight. */
-  public SequenceModel(
-      Function<RecordOf, String> label,
-      Function<RecordOf, Optional<String>> from,
-      Function<RecordOf, Optional<String>> to,
-      Map<TlaValue, Integer> inFlight) {
-    this.label = label;
-    this.from = from;
-    this.to = to;
-    inFlight.forEach(
-        (message, number) -> {
-          for (int copy = 0; copy < number; copy++) {
-            add(message, flight((RecordOf) message, null, -1));
-          }
-        });
+  /** Creates a model with the messages that are in flight in {@code start}. */
+  public SequenceModel(Roles roles, Map<String, TlaValue> start) {
+    this.roles = roles;
+    roles
+        .byChannel(start)
+        .forEach(
+            (message, number) -> {
+              for (int copy = 0; copy < number; copy++) {
+                add(message, flight((RecordOf) message, null, -1));
+              }
+            });
   }
 
   /** Returns all transmissions, in the order in which they began. */
@@ -80,34 +73,19 @@ public final class SequenceModel {
     sent.forEach(name -> send(name, new MessageFlight(name, Optional.empty(), lane, null, row)));
   }
 
-  /**
-   * Records the exchange of messages in a step.
-   *
-   * @param lane the acting process, or null if the network takes the step
-   * @param after the messages in flight after the step
-   */
-  public Step step(
-      int row,
-      @Nullable String lane,
-      List<RecordOf> received,
-      List<RecordOf> lost,
-      List<RecordOf> copied,
-      List<RecordOf> sent,
-      Map<TlaValue, Integer> after) {
+  /** Records the exchange of messages in a step. */
+  public Step step(int row, Exchange exchange) {
+    String lane = exchange.actor().orElse(null);
+    Map<TlaValue, Integer> after = exchange.inFlight();
     Step step = new Step(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    for (RecordOf message : received) {
+    for (RecordOf message : exchange.received()) {
       boolean isGone = !after.containsKey(message);
       step.received.add(receive(row, lane, message, flight(message, null, -1), isGone));
     }
-    for (RecordOf message : lost) {
-      MessageFlight copy = nextCopy(message, flight(message, null, -1));
-      // A lost broadcast was not on its way to the receiver of an earlier copy.
-      copy.to = to.apply(message).orElse(null);
-      end(row, message, copy, Fate.LOST, false);
-      step.lost.add(copy);
-    }
-    copied.forEach(message -> duplicate(message, flight(message, null, -1)));
-    for (RecordOf message : sent) {
+    exchange.lost().forEach(message -> step.lost.add(remove(row, message, Fate.LOST)));
+    exchange.removed().forEach(message -> remove(row, message, Fate.REMOVED));
+    exchange.copied().forEach(message -> duplicate(message, flight(message, null, -1)));
+    for (RecordOf message : exchange.sent()) {
       MessageFlight flight = flight(message, lane, row);
       if (!after.containsKey(message)) {
         flight = new MessageFlight(flight.label, Optional.empty(), flight.from, flight.to, row);
@@ -119,6 +97,14 @@ public final class SequenceModel {
     return step;
   }
 
+  private MessageFlight remove(int row, RecordOf message, Fate fate) {
+    MessageFlight copy = nextCopy(message, flight(message, null, -1));
+    // A lost broadcast was not on its way to the receiver of an earlier copy.
+    copy.to = roles.to(message).orElse(null);
+    end(row, message, copy, fate, false);
+    return copy;
+  }
+
   /** Records that a step adds a message to a set that has it, which the states do not show. */
   public void resend(int row, @Nullable String lane, RecordOf message) {
     waiting(message).ifPresent(older -> older.resentRow = row);
@@ -127,10 +113,10 @@ public final class SequenceModel {
 
   private MessageFlight flight(RecordOf message, @Nullable String sender, int row) {
     return new MessageFlight(
-        label.apply(message),
-        Optional.of(message),
-        from.apply(message).orElse(sender),
-        to.apply(message).orElse(null),
+        roles.label(message),
+        Optional.of(Roles.withoutChannel(message)),
+        roles.from(message).orElse(sender),
+        roles.to(message).orElse(null),
         row);
   }
 

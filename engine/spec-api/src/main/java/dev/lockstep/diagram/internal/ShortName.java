@@ -58,7 +58,7 @@ public final class ShortName {
    * message.
    */
   public static Optional<String> ofMessage(TlaValue value) {
-    return value instanceof RecordOf message && RoleHeuristics.isMessage(message)
+    return value instanceof RecordOf message && MessageFields.isMessage(message)
         ? Optional.of(UNABRIDGED.message(message))
         : Optional.empty();
   }
@@ -76,7 +76,7 @@ public final class ShortName {
   }
 
   private String name(TlaValue value) {
-    if (value instanceof RecordOf message && RoleHeuristics.isMessage(message)) {
+    if (value instanceof RecordOf message && MessageFields.isMessage(message)) {
       return message(message);
     }
     String whole = value.toString();
@@ -100,13 +100,13 @@ public final class ShortName {
             .of(message)
             .map(fields -> values(message, fields))
             .orElseGet(() -> labelledFields(message));
-    String type = RoleHeuristics.type(message).orElse("message");
+    String type = MessageFields.word(message, MessageFields.TYPES).orElse("message");
     return words.isEmpty() ? type : type + "(" + String.join(", ", words) + ")";
   }
 
   private List<String> values(RecordOf message, List<String> fields) {
     return fields.stream()
-        .filter(field -> !RoleHeuristics.isType(field))
+        .filter(field -> !MessageFields.TYPES.contains(field))
         .map(field -> name(Objects.requireNonNull(message.fields().get(field))))
         .toList();
   }
@@ -116,8 +116,10 @@ public final class ShortName {
     List<String> words = new ArrayList<>();
     List<String> parts = new ArrayList<>();
     for (Map.Entry<String, TlaValue> field : message.fields().entrySet()) {
-      if (!RoleHeuristics.isType(field.getKey())
-          && (withEnds || !RoleHeuristics.isEndpoint(field.getKey()))) {
+      if (!MessageFields.TYPES.contains(field.getKey())
+          && (withEnds
+              || !(MessageFields.SENDERS.contains(field.getKey())
+                  || MessageFields.RECEIVERS.contains(field.getKey())))) {
         List<String> list = Roles.isAtom(field.getValue()) ? words : parts;
         list.add(field.getKey() + " " + name(field.getValue()));
       }

@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
  * The rows in which {@link SequenceDiagram} shows the steps of a run and the arrows of its {@link
- * SequenceModel}. Crashes and restarts are recognised by the names of their actions.
+ * SequenceModel}.
  */
 final class TextRows {
 
@@ -41,7 +40,7 @@ final class TextRows {
     }
   }
 
-  /** A message that leaves the network without being received. */
+  /** A message that is lost. */
   record Loss(int step, String from, String to, String label) implements Event {}
 
   /** A step that belongs to no process. */
@@ -59,7 +58,7 @@ final class TextRows {
   TextRows(List<TraceStep> steps, int first, List<Mishap> mishaps, Roles roles) {
     this.roles = roles;
     Map<String, TlaValue> start = steps.isEmpty() ? Map.of() : steps.getFirst().state();
-    this.model = new SequenceModel(roles::label, roles::from, roles::to, roles.messages(start));
+    this.model = new SequenceModel(roles, start);
     addFaults(0, mishaps);
     for (int i = 1; i < steps.size(); i++) {
       step(first + i - 1, steps.get(i - 1), steps.get(i));
@@ -88,24 +87,14 @@ final class TextRows {
   }
 
   private void step(int number, TraceStep before, TraceStep after) {
-    SortedMap<TlaValue, Integer> old = roles.messages(before.state());
-    SortedMap<TlaValue, Integer> current = roles.messages(after.state());
     if (after.action().isEmpty()) {
       events.add(new Note(number, "?"));
       return;
     }
     ActionCall action = after.action().get();
-    Optional<String> lane = roles.lane(action);
-    Exchange exchange = Exchange.of(roles, action, lane, old, current);
-    SequenceModel.Step arrows =
-        model.step(
-            number,
-            lane.orElse(null),
-            exchange.received(),
-            exchange.lost(),
-            exchange.copied(),
-            exchange.sent(),
-            current);
+    Exchange exchange = Exchange.of(roles, action, Optional.empty(), before.state(), after.state());
+    Optional<String> lane = exchange.actor();
+    SequenceModel.Step arrows = model.step(number, exchange);
     if (lane.isPresent()) {
       lanes.add(lane.get());
       events.add(act(number, action, lane.get(), arrows.received()));
@@ -160,7 +149,7 @@ final class TextRows {
             .distinct()
             .collect(Collectors.joining(", "));
     StepKind kind =
-        switch (ActionKind.guess(action.name())) {
+        switch (roles.kind(action)) {
           case CRASH -> StepKind.CRASH;
           case REPAIR -> StepKind.RESTART;
           default -> received.isEmpty() ? StepKind.LOCAL : StepKind.RECEIPT;

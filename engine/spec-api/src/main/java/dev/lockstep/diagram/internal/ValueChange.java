@@ -118,7 +118,8 @@ public record ValueChange(TlaValue before, TlaValue after, List<Part> parts) {
     return parts;
   }
 
-  private static List<Map.Entry<TlaValue, TlaValue>> entries(TlaValue value) {
+  /** Returns the keys and parts of a value. The elements of a set are their own keys. */
+  static List<Map.Entry<TlaValue, TlaValue>> entries(TlaValue value) {
     List<Map.Entry<TlaValue, TlaValue>> all = new ArrayList<>();
     switch (value) {
       case SetOf(var set) -> set.forEach(element -> all.add(Map.entry(element, element)));

@@ -51,7 +51,7 @@ final class RunTextTest {
   void the_diagram_shows_each_step_and_the_sent_received_and_lost_messages() {
     transaction();
 
-    assertThat(SequenceDiagram.lines(run, OptionalInt.of(6), TWO_PHASE_COMMIT, 80))
+    assertThat(SequenceDiagram.lines(run, OptionalInt.of(6), Roles.of(TWO_PHASE_COMMIT), 80))
         .containsExactly(
             "   tm                       rm1                      rm2",
             "2  ● TMPrepare              │                        │",
@@ -125,7 +125,7 @@ final class RunTextTest {
             Optional.of(new ActionCall("Ask", List.of(TlaValue.of("p1")))),
             new LinkedHashMap<>(Map.of("msgs", TlaValue.record(Map.of("p1", asked))))));
 
-    assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Optional.of(diagram), 80))
+    assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Roles.of(Optional.of(diagram)), 80))
         .startsWith("   p1          p2", "2  ● Ask       │", "   ├─message──▶│");
   }
 
@@ -138,7 +138,7 @@ final class RunTextTest {
     run.add(new TraceStep(Optional.of(vote), new LinkedHashMap<>()));
     step("Restart b", Map.of());
 
-    assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Optional.of(wire), 80))
+    assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Roles.of(Optional.of(wire)), 80))
         .filteredOn(line -> line.contains("─"))
         .containsExactly("   ├─Vote────▶│");
   }
@@ -149,7 +149,7 @@ final class RunTextTest {
 
     for (int width : new int[] {40, 60, 80, 120}) {
       int most = width;
-      assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), TWO_PHASE_COMMIT, width))
+      assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Roles.of(TWO_PHASE_COMMIT), width))
           .filteredOn(line -> !line.contains("acts"))
           .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(most));
       assertThat(ChangeTable.lines(run, OptionalInt.empty(), width))
@@ -159,22 +159,12 @@ final class RunTextTest {
   }
 
   @Test
-  void without_hints_the_first_argument_is_the_lane_and_there_are_no_arrows() {
-    transaction();
-
-    List<String> lines = SequenceDiagram.lines(run, OptionalInt.empty(), Optional.empty(), 80);
-
-    assertThat(lines.getFirst()).isEqualTo("   rm1");
-    assertThat(lines).contains("3  ● RMPrepare", "2  · TMPrepare");
-    assertThat(String.join("\n", lines)).doesNotContain("├").doesNotContain("◀");
-  }
-
-  @Test
   void a_run_without_an_acting_process_has_no_diagram() {
     step("", Map.of("x", TlaValue.of(0)));
     step("Count", Map.of("x", TlaValue.of(1)));
 
-    assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Optional.empty(), 80)).isEmpty();
+    assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Roles.of(Optional.empty()), 80))
+        .isEmpty();
   }
 
   @Test

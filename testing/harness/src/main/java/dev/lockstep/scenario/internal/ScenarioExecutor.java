@@ -149,8 +149,8 @@ final class ScenarioExecutor<M> implements AutoCloseable {
   }
 
   /** Returns the roles of the nodes, for a diagram. */
-  Roles roles(SpecFiles files) {
-    return Roles.of(files.protocol().diagram(), spec);
+  Roles roles(SpecFiles files, Map<String, TlaValue> start) {
+    return Roles.of(files.protocol().diagram(), spec, start);
   }
 
   private String check(Scenario.Block block, String name) throws ScenarioException, SpecException {

@@ -177,7 +177,7 @@ public final class Session implements AutoCloseable {
    * each message.
    */
   public Roles roles() throws ScenarioException, SpecException {
-    return executor().roles(files);
+    return executor().roles(files, run().getFirst().state());
   }
 
   /**

@@ -82,10 +82,11 @@ public final class CheckedModel {
     }
     Optional<Mistake> mistake = Optional.empty();
     Optional<SpecLayout> layout = Optional.empty();
+    var start = result.trace().getFirst().state();
     if (is(Model.Kind.TWIN)) {
       Entry twin = entry.orElseThrow();
       try (TwinPair pair = TwinPair.open(twin.files(), twin.model())) {
-        layout = Optional.of(SpecLayout.of(pair.wrong(), source, diagram()));
+        layout = Optional.of(SpecLayout.of(pair.wrong(), source, diagram(), start));
         compare(pair.changes(), shown);
         mistake = Mistake.find(pair, result);
         if (mistake.isEmpty()) {
@@ -113,7 +114,7 @@ public final class CheckedModel {
     }
     return draw(
         shown,
-        layout.orElseGet(() -> SpecLayout.of(source, diagram())),
+        layout.orElseGet(() -> SpecLayout.of(source, diagram(), start)),
         result.trace(),
         result.loopsBackTo(),
         mistake,
@@ -140,7 +141,7 @@ public final class CheckedModel {
                   .map(Object::toString)
                   .collect(Collectors.joining("\n")));
     }
-    SpecLayout layout = SpecLayout.of(source, diagram());
+    SpecLayout layout = SpecLayout.of(source, diagram(), failure.run().getFirst().state());
     return draw(shown, layout, failure.run(), OptionalInt.empty(), Optional.empty(), end);
   }
 

@@ -88,8 +88,8 @@ final class RunTimeline {
     SortedMap<String, TlaValue> before = start.map(SpecState::values).orElse(new TreeMap<>());
     this.diagram = new DiagramJson(roles, names, loggedMessages ? Map.of() : before);
     start.ifPresent(state -> rows.add(startRow(broken(run) && broken < 0 && from == 0)));
-    for (Taken taken : shown) {
-      learnNode(taken);
+    for (int index = 0; index < shown.size(); index++) {
+      learnNode(shown.get(index), index == 0 ? before : shown.get(index - 1).state().values());
     }
     addRemarks(leftOut);
     for (int index = from, next; index < to; index = next) {
@@ -109,6 +109,11 @@ final class RunTimeline {
     reason.ifPresent(
         text -> rows.add(TimelineRow.marker(TimelineRow.Kind.EXHAUSTED, run.matched() + 1, text)));
     this.lanes = lanes();
+  }
+
+  /** Returns the first state of the behaviour that is shown, or no variables if there is none. */
+  static Map<String, TlaValue> firstState(ValidatedRun run) {
+    return end(run).<Map<String, TlaValue>>map(node -> node.start().values()).orElse(Map.of());
   }
 
   private static Optional<Node> end(ValidatedRun run) {
@@ -177,12 +182,20 @@ final class RunTimeline {
    * Records the log's name for the acting process. If the spec uses another name, the log's is
    * shown.
    */
-  private void learnNode(Taken taken) {
+  private void learnNode(Taken taken, Map<String, TlaValue> before) {
     Optional<String> node = taken.event().flatMap(TraceEvent::node);
-    Optional<String> lane = taken.call().flatMap(roles::lane);
+    Optional<String> lane =
+        roles.areKnown() || node.isEmpty() || nodeByLane.containsValue(node.get())
+            ? taken.call().filter(roles::declaresActor).flatMap(roles::lane)
+            : exchange(taken, before).flatMap(Exchange::actor);
     if (node.isPresent() && lane.isPresent()) {
       nodeByLane.putIfAbsent(lane.get(), node.get());
     }
+  }
+
+  private Optional<Exchange> exchange(Taken taken, Map<String, TlaValue> before) {
+    Optional<String> node = taken.event().flatMap(TraceEvent::node);
+    return taken.call().map(call -> Exchange.of(roles, call, node, before, taken.state().values()));
   }
 
   private @Nullable String node(@Nullable String lane) {
@@ -212,7 +225,8 @@ final class RunTimeline {
             : taken.event().isEmpty()
                 ? TimelineRow.Kind.HIDDEN
                 : taken.call().isEmpty() ? TimelineRow.Kind.OBSERVATION : TimelineRow.Kind.STEP;
-    Optional<String> acting = taken.call().flatMap(roles::lane);
+    Optional<Exchange> exchange = exchange(taken, before);
+    Optional<String> acting = exchange.flatMap(Exchange::actor);
     Optional<String> lane =
         taken.event().flatMap(TraceEvent::node).or(() -> acting.map(this::node));
     int row = rows.size();
@@ -228,14 +242,8 @@ final class RunTimeline {
             taken.event(),
             Optional.of(EditJson.between(before.values(), after.values(), diagram.values)),
             ""));
-    if (!loggedMessages && taken.call().isPresent()) {
-      Optional<String> sender = roles.lane(taken.call().get(), lane);
-      diagram.step(
-          row,
-          sender.orElse(null),
-          taken.call().get(),
-          taken.event().filter(event -> index == last),
-          after);
+    if (!loggedMessages && exchange.isPresent()) {
+      diagram.step(row, exchange.get(), taken.event().filter(event -> index == last));
     }
     if (taken.event().isPresent() && index == last) {
       var named = taken.event().get().causality();
@@ -280,20 +288,8 @@ final class RunTimeline {
   }
 
   private boolean isLoss(Taken taken, SortedMap<String, TlaValue> before) {
-    if (taken.event().isEmpty()
-        || taken.event().get().steps().composed()
-        || taken.call().isEmpty()
-        || roles.lane(taken.call().get(), taken.event().get().node()).isPresent()) {
-      return false;
-    }
-    Exchange exchange =
-        Exchange.of(
-            roles,
-            taken.call().get(),
-            Optional.empty(),
-            roles.messages(before),
-            roles.messages(taken.state().values()));
-    return !exchange.lost().isEmpty() && exchange.copied().isEmpty() && exchange.sent().isEmpty();
+    return taken.event().filter(event -> !event.steps().composed()).isPresent()
+        && exchange(taken, before).filter(Exchange::isLoss).isPresent();
   }
 
   /** Adds a single row for several events that only lose messages. */
@@ -301,9 +297,10 @@ final class RunTimeline {
       List<Taken> steps, long number, SortedMap<String, TlaValue> before) {
     SortedMap<String, TlaValue> after = steps.getLast().state().values();
     int row = rows.size();
+    Map<String, TlaValue> state = before;
     for (Taken taken : steps) {
-      ActionCall call = taken.call().orElseThrow();
-      diagram.step(row, null, call, taken.event(), taken.state().values());
+      diagram.step(row, exchange(taken, state).orElseThrow(), taken.event());
+      state = taken.state().values();
     }
     rows.add(
         new TimelineRow(
@@ -335,7 +332,8 @@ final class RunTimeline {
           call.filter(step -> !step.arguments().contains(ReportNotation.UNKNOWN)).isPresent();
       if (isComplete && !loggedMessages && roles.messages(state).isEmpty()) {
         // In a wire spec, the impossible event is a message that was sent nevertheless.
-        diagram.step(rows.size(), lane.orElse(null), call.orElseThrow(), Optional.empty(), state);
+        Exchange sent = Exchange.of(roles, call.orElseThrow(), Optional.empty(), state, state);
+        diagram.step(rows.size(), sent, Optional.empty());
       }
       rows.add(
           new TimelineRow(

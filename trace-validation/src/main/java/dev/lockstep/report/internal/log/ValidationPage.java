@@ -104,11 +104,11 @@ public final class ValidationPage {
         return;
       }
     }
-    Roles roles = Roles.of(specs.diagram(), spec);
+    Roles roles = Roles.of(specs.diagram(), spec, RunTimeline.firstState(run));
     RunTimeline drawing =
         new RunTimeline(run, reason(run), roles, ofSpec, RunsPage.MAX_STEPS, told);
     Optional<Causes> causes = new CauseEngine(SearchOptions.DEFAULT).find(spec, run);
-    JsonNode view = ViewSettings.of(spec, source, specs.diagram());
+    JsonNode view = ViewSettings.of(spec, source, specs.diagram(), RunTimeline.firstState(run));
     String json = RunJson.of(drawing, run, causes, roles.areKnown(), view);
     synchronized (this) {
       drawn.put(new Id(log, run.number()), json);

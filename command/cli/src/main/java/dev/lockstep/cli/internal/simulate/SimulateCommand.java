@@ -353,7 +353,13 @@ public final class SimulateCommand implements Callable<Integer> {
     String again = repeatCommand(usedSeed, shown.number()) + " --show";
     Assessment assessment =
         strictness.assess(shown.verdict(), PhaseTracker.unfinished(false), warnings);
-    shown.show(output, assessment, protocol, usedSeed, Roles.of(known.diagram(), spec), again);
+    shown.show(
+        output,
+        assessment,
+        protocol,
+        usedSeed,
+        Roles.of(known.diagram(), spec, shown.firstState()),
+        again);
     return assessment.verdict();
   }
 

@@ -15,8 +15,10 @@ import dev.lockstep.simulation.internal.Simulation;
 import dev.lockstep.simulation.internal.Subject;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.value.TlaValue;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
 
@@ -136,6 +138,10 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
     output.line(
         (drawn < result.steps() ? "These are the first " + drawn + " steps. All: " : "Again: ")
             + repeatCommand);
+  }
+
+  Map<String, TlaValue> firstState() {
+    return film.steps().getFirst().state();
   }
 
   private List<String> lines(Roles roles, int columns) {

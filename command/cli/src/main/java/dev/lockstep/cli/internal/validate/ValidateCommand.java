@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -297,7 +298,7 @@ public final class ValidateCommand implements Callable<Integer> {
       // The validation reports this error, unless a log supplies what is missing.
       return;
     }
-    ViewSettings.of(spec, source, specs.diagram());
+    ViewSettings.of(spec, source, specs.diagram(), Map.of());
   }
 
   private int explain(LogFiles files, String eventArgument)

@@ -71,8 +71,7 @@ final class PictureRows {
     this.roles = run.roles();
     this.clients = clients(run);
     this.lanes = findLanes();
-    this.model =
-        new SequenceModel(roles::label, roles::from, roles::to, roles.messages(run.initial()));
+    this.model = new SequenceModel(roles, run.initial());
     for (Run.Entry entry : run.entries()) {
       switch (entry) {
         case Run.Step step -> add(step);
@@ -95,7 +94,10 @@ final class PictureRows {
   List<Arrow> arrows() {
     List<MessageFlight> flights = new ArrayList<>(model.flights());
     flights.removeIf(
-        each -> each.sentRow() < 0 || (each.isDuplicate() && each.fate() != Fate.RECEIVED));
+        each ->
+            each.sentRow() < 0
+                || each.fate() == Fate.REMOVED
+                || (each.isDuplicate() && each.fate() != Fate.RECEIVED));
     flights.sort(
         Comparator.comparingInt(PictureRows::lastRow)
             .thenComparing(each -> each.message().orElse(TlaValue.of(0)), TlaValue.ORDER));
@@ -152,10 +154,7 @@ final class PictureRows {
 
   /** Returns the node that takes a step, or an empty result if the network takes it. */
   private Optional<String> lane(Run.Step step) {
-    boolean isLoss =
-        kind(step) == ActionKind.LOSS
-            && !run.roles().messages(step.before()).equals(run.roles().messages(step.after()));
-    return isLoss ? Optional.empty() : lane(step.action());
+    return firstName(step.action()).filter(clients::contains).or(() -> exchange(step).actor());
   }
 
   private Optional<String> lane(ActionCall action) {
@@ -211,12 +210,7 @@ final class PictureRows {
   }
 
   private Exchange exchange(Run.Step step) {
-    return Exchange.of(
-        roles,
-        step.action(),
-        lane(step),
-        roles.messages(step.before()),
-        roles.messages(step.after()));
+    return Exchange.of(roles, step.action(), Optional.empty(), step.before(), step.after());
   }
 
   private void add(Run.Step step) {
@@ -224,19 +218,11 @@ final class PictureRows {
     Optional<String> actor = lane(step);
     String lane = actor.orElse("");
     Exchange exchange = exchange(step);
-    Map<TlaValue, Integer> after = roles.messages(step.after());
-    SequenceModel.Step arrows =
-        model.step(
-            rows.size(),
-            actor.orElse(null),
-            exchange.received(),
-            exchange.lost(),
-            exchange.copied(),
-            exchange.sent(),
-            after);
+    Map<TlaValue, Integer> after = exchange.inFlight();
+    SequenceModel.Step arrows = model.step(rows.size(), exchange);
     List<String> changes =
         new ArrayList<>(new ChangePhrases(lanes, lane).of(step, variables(step)));
-    boolean isLoss = actor.isEmpty() && !exchange.lost().isEmpty() && exchange.sent().isEmpty();
+    boolean isLoss = exchange.isLoss();
     if (isLoss
         && changes.isEmpty()
         && arrows.lost().stream().allMatch(MessageFlight::isDuplicate)) {
@@ -251,6 +237,7 @@ final class PictureRows {
         changes.add(route((RecordOf) lost.message().orElseThrow()) + (isLoss ? "" : " is lost"));
       }
     }
+    exchange.removed().forEach(message -> changes.add("removes " + route(message)));
     exchange.copied().forEach(message -> changes.add("copies " + route(message)));
     List<RecordOf> sent = new ArrayList<>(exchange.sent());
     // The message of a wire spec is in no network, and the title already shows it.
@@ -271,17 +258,15 @@ final class PictureRows {
         new Row(
             step.isForbidden()
                 ? Kind.FORBIDDEN
-                : isLoss ? Kind.LOSS : kind(step) == ActionKind.CRASH ? Kind.CRASH : Kind.STEP,
+                : isLoss
+                    ? Kind.LOSS
+                    : roles.kind(step.action()) == ActionKind.CRASH ? Kind.CRASH : Kind.STEP,
             String.valueOf(steps),
             lane,
             title(run, step.action(), lane, shown)
                 + (step.isForbidden() ? ", which the spec forbids" : ""),
             changes,
             sends(sent)));
-  }
-
-  private ActionKind kind(Run.Step step) {
-    return ActionKind.of(run.hints(), step.action().name());
   }
 
   String heading(String lane) {

@@ -100,7 +100,7 @@ final class RunRecorder implements Audience, DetailedAudience {
       return new Run(
           title,
           about,
-          roles(files, source),
+          Roles.of(files.protocol().diagram(), source, initial),
           ParameterNames.in(texts),
           initial,
           entries,
@@ -119,16 +119,6 @@ final class RunRecorder implements Audience, DetailedAudience {
       return spec.constants().get(hints.path("faulty").asText()) instanceof TlaValue.SetOf nodes
           ? nodes.elements().stream().map(Roles::word).collect(Collectors.toSet())
           : Set.of();
-    }
-  }
-
-  /** Returns the roles. Loading a spec is slow, so it is done only if they must be guessed. */
-  private static Roles roles(SpecFiles files, SpecSource source) throws SpecException {
-    if (files.protocol().diagram().isPresent()) {
-      return Roles.of(files.protocol().diagram());
-    }
-    try (Spec spec = Spec.load(source)) {
-      return Roles.of(files.protocol().diagram(), spec);
     }
   }
 

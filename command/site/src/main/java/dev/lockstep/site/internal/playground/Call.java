@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hashing;
 import dev.lockstep.diagram.internal.ActionKind;
+import dev.lockstep.diagram.internal.Exchange;
 import dev.lockstep.report.internal.ValueTable;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,7 +26,7 @@ final class Call {
   private final ActionKind kind;
   private final Optional<String> actor;
   private final Optional<TlaValue> message;
-  private final Map<TlaValue, Call> withMessage = new HashMap<>();
+  private final Map<List<Object>, Call> variants = new HashMap<>();
 
   /**
    * Creates a call that concerns no message.
@@ -52,8 +54,21 @@ final class Call {
 
   /** Returns this call as one that receives or loses the given message. */
   Call concerning(TlaValue inFlight) {
-    return withMessage.computeIfAbsent(
-        inFlight, added -> new Call(action, kind, actor, Optional.of(added)));
+    return variant(kind, actor, Optional.of(inFlight));
+  }
+
+  /**
+   * Returns this call with the actor that its effect shows, and with the message, if it has one.
+   */
+  Call as(Exchange effect, Optional<TlaValue> inFlight) {
+    return variant(effect.isLoss() ? ActionKind.LOSS : kind, effect.actor(), inFlight);
+  }
+
+  private Call variant(ActionKind sort, Optional<String> node, Optional<TlaValue> inFlight) {
+    return sort == kind && node.equals(actor) && inFlight.isEmpty()
+        ? this
+        : variants.computeIfAbsent(
+            List.of(sort, node, inFlight), _ -> new Call(action, sort, node, inFlight));
   }
 
   ActionCall action() {

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.internal.Diagram;
 import dev.lockstep.catalog.internal.Protocol;
 import dev.lockstep.catalog.internal.SpecFiles;
+import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.report.internal.ValueTable;
 import dev.lockstep.report.internal.ViewSettings;
 import dev.lockstep.report.internal.twin.Change;
@@ -100,7 +101,13 @@ public final class Playground implements AutoCloseable {
     this.onClose = onClose;
     this.settings = settings;
     this.definitions = new Definitions(source);
-    this.view = ViewSettings.of(spec, source, settings.diagram());
+    for (SpecState state : spec.initialStates()) {
+      if (!settings.mode().stopsAtConstraints() || spec.withinConstraints(state)) {
+        initial.add(state);
+      }
+    }
+    Map<String, TlaValue> start = initial.isEmpty() ? Map.of() : initial.getFirst().values();
+    this.view = ViewSettings.of(spec, source, settings.diagram(), start);
     Configuration configuration = Configuration.of(source);
     Set<String> bounds = new HashSet<>(configuration.replacements().keySet());
     bounds.removeAll(settings.kept());
@@ -109,17 +116,12 @@ public final class Playground implements AutoCloseable {
             spec,
             configuration,
             settings.diagram(),
-            view.path("hints"),
+            Roles.of(settings.diagram(), spec, start),
             definitions,
             settings.specification(),
             bounds,
             settings.mode());
     this.properties = new SafetyProperties(spec, configuration, settings.isShown());
-    for (SpecState state : spec.initialStates()) {
-      if (!settings.mode().stopsAtConstraints() || spec.withinConstraints(state)) {
-        initial.add(state);
-      }
-    }
   }
 
   /** Opens a playground of a protocol. The files must stay open until it is closed. */

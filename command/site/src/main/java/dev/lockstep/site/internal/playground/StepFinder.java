@@ -1,8 +1,7 @@
 package dev.lockstep.site.internal.playground;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.catalog.internal.Diagram;
-import dev.lockstep.diagram.internal.ActionKind;
+import dev.lockstep.diagram.internal.Exchange;
 import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -43,7 +42,6 @@ final class StepFinder {
   private final Optional<Diagram> diagram;
   private final Roles roles;
   private final Definitions definitions;
-  private final JsonNode hints;
   private final Captions captions;
   private final Guards model;
   private final Guards protocol;
@@ -62,7 +60,7 @@ final class StepFinder {
       Spec spec,
       Configuration configuration,
       Optional<Diagram> diagram,
-      JsonNode hints,
+      Roles roles,
       Definitions definitions,
       Optional<String> specification,
       Set<String> bounds,
@@ -70,8 +68,7 @@ final class StepFinder {
     this.mode = mode;
     this.spec = spec;
     this.diagram = diagram;
-    this.roles = Roles.of(diagram, spec);
-    this.hints = hints;
+    this.roles = roles;
     this.definitions = definitions;
     this.captions = new Captions((InspectableSpec) spec, definitions);
     InspectableSpec inspectable = (InspectableSpec) spec;
@@ -122,22 +119,7 @@ final class StepFinder {
             ? new ActionCall(mode.plainName(written.name()), written.arguments())
             : written;
     return calls.computeIfAbsent(
-        plain, added -> new Call(added, ActionKind.of(hints, added.name()), actor(added)));
-  }
-
-  /** Returns the node that the view declares to take an action, or else that of the roles. */
-  private Optional<String> actor(ActionCall action) {
-    JsonNode declared = hints.path("actors").path(action.name());
-    if (declared.isMissingNode()) {
-      return roles.lane(action);
-    }
-    String name = declared.asText();
-    return name.startsWith("$")
-        ? action.arguments().stream()
-            .skip(Integer.parseInt(name.substring(1)) - 1L)
-            .findFirst()
-            .map(Roles::word)
-        : Optional.of(name).filter(card -> !card.isEmpty());
+        plain, added -> new Call(added, roles.kind(added), roles.lane(added)));
   }
 
   /** Returns whether an action may receive a message that is not among its arguments. */
@@ -235,6 +217,16 @@ final class StepFinder {
 
     /** Returns a call together with the message in flight that it concerns. */
     private Call placed(Call call, @Nullable SpecState target) {
+      if (target != null && !roles.declaresActor(call.action())) {
+        Exchange step =
+            Exchange.of(roles, call.action(), Optional.empty(), state.values(), target.values());
+        List<TlaValue> concerned =
+            Stream.of(step.received(), step.lost(), step.removed(), step.copied())
+                .flatMap(List::stream)
+                .map(Roles::withoutChannel)
+                .toList();
+        return call.as(step, concerned.stream().filter(_ -> concerned.size() == 1).findFirst());
+      }
       for (TlaValue argument : call.action().arguments()) {
         if (argument instanceof TlaValue.RecordOf && messages.contains(argument)) {
           return call.concerning(argument);

@@ -266,9 +266,6 @@ class Player {
       this.view = new StateView(this.about.settings, this.about.variables, game.moves[0].position.state);
       this.nodes.prepend(this.view.element);
     }
-    if (this.about.guessesActors) {
-      game.moves.forEach(({ position }) => this.placeOnCards(position));
-    }
     const { arrivals, delivered } = this.messagesSoFar();
     // In an exercise, a fault that the model leaves out is only a distraction.
     const steps = game.position.steps.filter((step) => !(this.exercise && step.fault && step.status === "bound"));
@@ -303,20 +300,6 @@ class Player {
     this.showRefused();
     this.restoreFocus(focus);
     this.host.moved(game.path);
-  }
-
-  /** Replaces the guessed actors with nodes that have a card. A number names a node only as the first argument. */
-  placeOnCards(position) {
-    if (position.nodes) {
-      return;
-    }
-    position.nodes = this.view.nodes(position.state);
-    for (const step of [...position.steps, ...position.refused]) {
-      const words = step.args.map((value) => plainText(value));
-      if (step.actor === null ? !step.message : words.includes(step.actor)) {
-        step.actor = words.find((word, at) => position.nodes.includes(word) && (at === 0 || !viewIsNumber(step.args[at]))) ?? null;
-      }
-    }
   }
 
   /**

@@ -49,7 +49,7 @@ final class DriveReport {
       throws SpecException {
     return findings.isEmpty()
         ? List.of(withoutFinding(model.name(), assessment, facts))
-        : ofFindings(model.name(), model.spec(), layout(model, ownSpec), findings);
+        : ofFindings(model.name(), model.spec(), layout(model, ownSpec, findings), findings);
   }
 
   private static ShownRun withoutFinding(String model, Assessment assessment, List<String> facts) {
@@ -62,17 +62,20 @@ final class DriveReport {
   }
 
   /** Returns the facts that are needed to draw the runs of a model. */
-  private static SpecLayout layout(BoundedModel model, Optional<SpecSource> ownSpec)
+  private static SpecLayout layout(
+      BoundedModel model, Optional<SpecSource> ownSpec, List<Finding> findings)
       throws SpecException {
+    var start = findings.getFirst().run().getFirst().state();
     if (ownSpec.isPresent()) {
-      return SpecLayout.of(model.spec(), ownSpec.get(), Optional.empty());
+      return SpecLayout.of(model.spec(), ownSpec.get(), Optional.empty(), start);
     }
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(model.header().protocol().orElseThrow());
     // The name of a loaded model is that of its protocol, followed by its own.
     String name = model.name().substring(protocol.name().length() + 1);
     try (SpecFiles files = catalog.extract(protocol)) {
-      return SpecLayout.of(model.spec(), files.model(protocol.model(name)), protocol.diagram());
+      return SpecLayout.of(
+          model.spec(), files.model(protocol.model(name)), protocol.diagram(), start);
     }
   }
 

@@ -1,4 +1,4 @@
-package dev.lockstep.report.internal;
+package dev.lockstep.diagram.internal;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  * Reads and merges the files {@code Module.view.json} of a spec's modules. The hints of a module
  * take precedence over those of the modules that it extends or instantiates.
  */
-final class ViewHints {
+public final class ViewHints {
 
   private static final String SUFFIX = ".view.json";
   private static final Pattern INSTANCE = Pattern.compile("\\bINSTANCE\\s+(\\w+)");
@@ -70,7 +70,8 @@ final class ViewHints {
    *
    * @throws SpecException if a file cannot be read or is wrong
    */
-  static ViewHints of(SpecSource source, Collection<String> variables, Collection<String> constants)
+  public static ViewHints of(
+      SpecSource source, Collection<String> variables, Collection<String> constants)
       throws SpecException {
     return read(source, Optional.of(new Names(variables, constants)));
   }
@@ -80,7 +81,7 @@ final class ViewHints {
    *
    * @throws SpecException if a file cannot be read or has the wrong form
    */
-  static ViewHints withAnyNames(SpecSource source) throws SpecException {
+  public static ViewHints withAnyNames(SpecSource source) throws SpecException {
     return read(source, Optional.empty());
   }
 
@@ -96,23 +97,13 @@ final class ViewHints {
   }
 
   /** Returns the merged hints. */
-  ObjectNode merged() {
+  public ObjectNode merged() {
     return merged;
   }
 
   /** Returns the texts of the modules that the spec extends or instantiates, without comments. */
-  List<String> moduleTexts() {
+  public List<String> moduleTexts() {
     return List.copyOf(texts);
-  }
-
-  /** Returns whether {@code hints} declare the elements of a constant to be nodes. */
-  static boolean namesNodes(ObjectNode hints, String constant) {
-    for (JsonNode name : hints.path("nodes")) {
-      if (name.asText().equals(constant)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private void visit(String module) throws IOException, SpecException {

@@ -1,9 +1,8 @@
-package dev.lockstep.report.internal;
+package dev.lockstep.diagram.internal;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.catalog.internal.Nearest;
-import dev.lockstep.diagram.internal.ActionKind;
 import dev.lockstep.tlc.SpecException;
 import java.util.ArrayList;
 import java.util.Collection;
