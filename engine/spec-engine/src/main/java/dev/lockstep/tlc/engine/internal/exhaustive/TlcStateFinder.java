@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.exhaustive;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.engine.internal.checking.EvaluationFailure;
 import dev.lockstep.tlc.internal.EngineErrors;
+import dev.lockstep.tlc.internal.TimeLimit;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,8 @@ public final class TlcStateFinder implements INextStateFunctor {
   }
 
   private Object offer(TLCState state, @Nullable Action action) {
+    // TLC binds no name while it enumerates x' \in SUBSET S, so its own checks are not reached.
+    TimeLimit.check();
     if (!state.allAssigned()) {
       throw EvaluationException.error("a state gives no value to a variable");
     }
