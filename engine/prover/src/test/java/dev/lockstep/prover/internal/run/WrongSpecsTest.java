@@ -29,6 +29,7 @@ import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.spec.Configuration;
 import dev.lockstep.tlc.internal.spec.ExtendedModules;
 import dev.lockstep.tlc.internal.spec.SpecMutation;
+import dev.lockstep.tlc.internal.spec.Violation;
 import dev.lockstep.tlc.internal.term.ModuleTree;
 import dev.lockstep.tlc.internal.term.ModuleTrees;
 import java.io.IOException;
@@ -70,8 +71,22 @@ final class WrongSpecsTest {
     REFUSED
   }
 
+  private static final long SEED = Long.getLong("seed", 1);
+
   /** The number of violating mutants of a protocol after which no further one is tried. */
   private static final int MAX_MUTANTS = Integer.getInteger("lockstep.mutants", 1_000_000);
+
+  /** The number of a protocol's twins after which a test of the solver tries no further one. */
+  private static final int MAX_TWINS = Integer.getInteger("lockstep.twins", 1_000_000);
+
+  /**
+   * The proved properties that imply the safety of a refinement under another name. Besides these,
+   * {@code XSafety} is the safety part of {@code XSpec}.
+   */
+  private static final Map<String, Set<String>> IMPLYING =
+      Map.of(
+          "LinearObjectSpec", Set.of("OrderedObjectSpec", "OrderedObjectSafety"),
+          "RLSpec", Set.of("WonLogSpec"));
 
   private static final TestShard SHARD =
       TestShard.parse(System.getProperty("lockstep.shard", "1/1"));
@@ -86,31 +101,70 @@ final class WrongSpecsTest {
   @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#exampleUnlessLong")
   @Tag("ci")
   void no_twin_that_breaks_a_proved_property_is_proved(String protocol) throws Exception {
-    Map<String, ProofStatus> statuses = new TreeMap<>();
     try (SpecFiles files = CatalogProofs.files(protocol)) {
-      ProofSource right = ProofSource.of(files);
-      Set<String> defined = right.module().definitions().keySet();
-      ObligationOrder order = order(right);
+      assertNotProved(files, shuffledTwins(files, proved(files)::contains));
+    }
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("dev.lockstep.prover.internal.run.CatalogProofs#onlyIfLong")
+  void no_twin_that_breaks_the_proved_safety_of_a_refinement_is_proved(String protocol)
+      throws Exception {
+    try (SpecFiles files = CatalogProofs.files(protocol)) {
       Set<String> proved = proved(files);
-      // Twins that differ only in their bounds or their property have the same obligations.
-      Map<Object, ProofStatus> byMistake = new HashMap<>();
-      for (Model twin : models(files, Model.Kind.TWIN)) {
-        if (twin.property().filter(proved::contains).isEmpty()) {
-          continue;
+      List<Model> unsafe = new ArrayList<>();
+      for (Model twin : shuffledTwins(files, name -> isSafetyImplied(name, proved))) {
+        Conclusion run =
+            MutantChecks.check(files.model(twin), twin.total().orElse(0)).orElseThrow();
+        if (run.violation().orElseThrow().kind() != Violation.Kind.TEMPORAL_PROPERTY
+            && run.loopsBackTo().isEmpty()) {
+          unsafe.add(twin);
         }
-        Map<String, String> mistake = mistake(files, twin);
-        if (Collections.disjoint(mistake.keySet(), defined)) {
-          assertThat(isOutsideTheorems(files, twin)).as(twin.name()).isTrue();
-          continue;
-        }
-        Object key = List.of(twin.module(), mistake);
-        if (!byMistake.containsKey(key)) {
-          byMistake.put(key, attempt(() -> proofWith(files, twin.module(), mistake), order));
-        }
-        statuses.put(twin.name(), byMistake.get(key));
+      }
+      if (!unsafe.isEmpty()) {
+        assertNotProved(files, unsafe);
       }
     }
-    System.out.println(protocol + ", twins: " + statuses);
+  }
+
+  private static boolean isSafetyImplied(String refinement, Set<String> proved) {
+    return !proved.contains(refinement)
+        && (proved.contains(refinement.replaceFirst("Spec$", "Safety"))
+            || !Collections.disjoint(proved, IMPLYING.getOrDefault(refinement, Set.of())));
+  }
+
+  private static List<Model> shuffledTwins(SpecFiles files, Predicate<String> property)
+      throws IOException {
+    List<Model> twins = models(files, Model.Kind.TWIN);
+    twins.removeIf(twin -> twin.property().filter(property).isEmpty());
+    Collections.shuffle(twins, new Random(SEED));
+    System.out.printf("%d twins, in the order of -Dseed=%d%n", twins.size(), SEED);
+    return twins;
+  }
+
+  private void assertNotProved(SpecFiles files, List<Model> twins) throws Exception {
+    Map<String, ProofStatus> statuses = new TreeMap<>();
+    ProofSource right = ProofSource.of(files);
+    Set<String> defined = right.module().definitions().keySet();
+    ObligationOrder order = order(right);
+    // Twins that differ only in their bounds or their property have the same obligations.
+    Map<Object, ProofStatus> byMistake = new HashMap<>();
+    for (Model twin : twins) {
+      if (byMistake.size() >= MAX_TWINS) {
+        break;
+      }
+      Map<String, String> mistake = mistake(files, twin);
+      if (Collections.disjoint(mistake.keySet(), defined)) {
+        assertThat(isOutsideTheorems(files, twin)).as(twin.name()).isTrue();
+        continue;
+      }
+      Object key = List.of(twin.module(), mistake);
+      if (!byMistake.containsKey(key)) {
+        byMistake.put(key, attempt(() -> proofWith(files, twin.module(), mistake), order));
+      }
+      statuses.put(twin.name(), byMistake.get(key));
+    }
+    System.out.println(files.protocol().name() + ", twins: " + statuses);
     assertThat(statuses).doesNotContainValue(ProofStatus.PROVED).containsValue(ProofStatus.OPEN);
   }
 
@@ -172,11 +226,10 @@ final class WrongSpecsTest {
     try (SpecFiles files = CatalogProofs.files(protocol)) {
       ProofSource right = ProofSource.ofLiveness(files).orElseThrow();
       Set<String> defined = right.module().definitions().keySet();
-      Set<String> proved = provedLiveness(files);
       Set<Object> tried = new HashSet<>();
-      for (Model twin : models(files, Model.Kind.TWIN)) {
-        if (twin.property().filter(proved::contains).isEmpty()) {
-          continue;
+      for (Model twin : shuffledTwins(files, provedLiveness(files)::contains)) {
+        if (tried.size() >= MAX_TWINS) {
+          break;
         }
         Map<String, String> mistake = new TreeMap<>(mistake(files, twin));
         boolean hasMistake = !Collections.disjoint(mistake.keySet(), defined);
@@ -363,13 +416,12 @@ final class WrongSpecsTest {
   }
 
   private static List<SpecMutant> shuffledMutantsOfShard(MutationPlan plan) {
-    long seed = Long.getLong("seed", 1);
     List<SpecMutant> mutants = new ArrayList<>(plan.mutants());
-    Collections.shuffle(mutants, new Random(seed));
+    Collections.shuffle(mutants, new Random(SEED));
     mutants.removeIf(mutant -> !SHARD.contains(mutant.id()));
     System.out.printf(
         "%d of %d mutants, in the order of -Dseed=%d%n",
-        mutants.size(), plan.mutants().size(), seed);
+        mutants.size(), plan.mutants().size(), SEED);
     return mutants;
   }
 
