@@ -1,6 +1,5 @@
 package dev.lockstep.catalog.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
@@ -28,11 +27,6 @@ public record PinnedProof(ProofSummary summary, Optional<String> module) {
   /** Returns a JSON object with the members of the summary, followed by the module. */
   public ObjectNode tree() {
     ObjectNode tree = new ObjectMapper().valueToTree(summary);
-    for (JsonNode theorem : tree.required("theorems")) {
-      if (!theorem.required("liveness").asBoolean()) {
-        ((ObjectNode) theorem).remove("liveness");
-      }
-    }
     module.ifPresent(name -> tree.put("module", name));
     return tree;
   }

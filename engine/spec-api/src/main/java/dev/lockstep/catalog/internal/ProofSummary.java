@@ -1,5 +1,6 @@
 package dev.lockstep.catalog.internal;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,7 +32,10 @@ public record ProofSummary(
    * @param premises the formulas that the theorem assumes in addition to the spec
    * @param liveness whether the theorem is in the protocol's separate proof of liveness
    */
-  public record Statement(List<String> properties, List<String> premises, boolean liveness) {
+  public record Statement(
+      List<String> properties,
+      List<String> premises,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean liveness) {
     /** Creates a statement that is not in a separate proof of liveness. */
     public Statement(List<String> properties, List<String> premises) {
       this(properties, premises, false);

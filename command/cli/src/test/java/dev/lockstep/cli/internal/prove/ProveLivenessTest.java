@@ -93,10 +93,36 @@ final class ProveLivenessTest {
   @Test
   @Tag("long")
   void a_false_theorem_is_violated_by_an_infinite_behaviour() throws IOException {
-    CommandRun run = prove(RANK + "THEOREM Safe => []TypeOK /\\ Ends");
+    Files.writeString(folder.resolve("My.cfg"), "CONSTANT N = 4");
 
-    assertThat(run.out())
-        .containsSubsequence("violated", "this run breaks Ends", "stays in this state for ever");
+    // The configured constants fail too, so no assumption about them can help.
+    assertThat(prove(RANK + "THEOREM Safe => []TypeOK /\\ Ends").out())
+        .containsSubsequence("violated", "breaks Ends", "nothing fair is enabled", "/\\ x = 0")
+        .doesNotContain("ASSUME");
+  }
+
+  @Test
+  @Tag("long")
+  void the_search_for_a_violation_ends_if_a_state_has_too_many_successors() throws IOException {
+    Files.writeString(folder.resolve("Sets.cfg"), "CONSTANT N = 49");
+    Path file =
+        Files.writeString(
+            folder.resolve("Sets.tla"),
+            """
+            ---- MODULE Sets ----
+            EXTENDS Naturals
+            CONSTANT N
+            ASSUME N \\in Nat
+            VARIABLE x
+            Next == x = {} /\\ x' \\in SUBSET (N..50)
+            Spec == x = {} /\\ [][Next]_x /\\ WF_x(Next)
+            THEOREM Spec => <>(x # {})
+            ====
+            """);
+
+    assertThat(CommandRun.of(List.of("prove", "--spec", file.toString()), "--effort", "1").out())
+        .containsSubsequence("not proved", "open: some fair action brings progress")
+        .doesNotContain("interrupted");
   }
 
   @Test

@@ -83,9 +83,7 @@ record LivenessSearch(TheoremGroup group, List<Term> fairness, List<Claim> claim
               /* isOfLiveness= */ true,
               search.violation()));
     } catch (TranslationException beyondTlc) {
-      Term.Place place = beyondTlc.place();
-      throw new SpecException(
-          place.module() + ".tla", place.line(), place.column(), beyondTlc.problem(), beyondTlc);
+      throw TlcModel.errorAt(beyondTlc.place(), beyondTlc.problem(), beyondTlc);
     }
   }
 }

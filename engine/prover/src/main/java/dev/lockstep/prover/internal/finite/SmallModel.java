@@ -23,7 +23,6 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.spec.Configuration;
 import dev.lockstep.tlc.internal.term.Term;
-import dev.lockstep.tlc.internal.term.Term.Place;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,6 +52,7 @@ public final class SmallModel {
 
   private final Proof proof;
   private final LivenessObligations liveness;
+  private final List<LivenessSearch> livenessSearches;
   private final SmallModelConfig given;
   private final ConstantSearch constants;
   private final List<KindGuess> guesses;
@@ -84,6 +84,7 @@ public final class SmallModel {
       throws SpecException {
     this.proof = proof;
     this.liveness = obligations.liveness();
+    this.livenessSearches = LivenessSearch.of(proof);
     this.given = SmallModelConfig.of(proof, source, overrides).with(solver);
     this.guesses = obligations.guesses();
     this.constants = new ConstantSearch(obligations.system().now(), guesses, solver);
@@ -181,7 +182,7 @@ public final class SmallModel {
   }
 
   private boolean holdsInAllConfiguredStates() throws InterruptedException {
-    if (!LivenessSearch.of(proof).isEmpty()) {
+    if (!livenessSearches.isEmpty()) {
       return false;
     }
     for (TheoremGroup group : TheoremGroup.of(proof)) {
@@ -220,7 +221,7 @@ public final class SmallModel {
                 }
               });
     }
-    for (LivenessSearch search : LivenessSearch.of(proof)) {
+    for (LivenessSearch search : livenessSearches) {
       crossCheck(search).ifPresent(checks::add);
     }
     return checks;
@@ -282,8 +283,10 @@ public final class SmallModel {
 
   /** Searches for a fair behaviour that violates a liveness theorem, without any replacements. */
   public Optional<ProofCounterexample> livenessViolation() throws InterruptedException {
-    for (LivenessSearch search :
-        given.separatesChoices() ? List.<LivenessSearch>of() : LivenessSearch.of(proof)) {
+    if (given.separatesChoices()) {
+      return Optional.empty();
+    }
+    for (LivenessSearch search : livenessSearches) {
       Set<SmallModelConfig> tried = new HashSet<>();
       for (int size = 1; size <= DEFAULT_SIZE; size++) {
         Optional<SmallModelConfig> config = ofSize(given.exact(), search.group(), size);
@@ -688,11 +691,8 @@ public final class SmallModel {
   }
 
   private SpecException noModel(TheoremGroup group) {
-    Place place = group.place();
-    return new SpecException(
-        place.module() + ".tla",
-        place.line(),
-        place.column(),
+    return TlcModel.errorAt(
+        group.place(),
         "no small constants meet the assumptions and the premises of this theorem and have an"
             + " initial state. Look for a contradiction among them, or give values in "
             + proof.module().name()

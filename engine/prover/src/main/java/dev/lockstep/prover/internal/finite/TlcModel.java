@@ -47,6 +47,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group of theorems that is loaded into TLC.
@@ -287,11 +288,8 @@ final class TlcModel implements AutoCloseable {
   private void checkAssumptions(SpecSource source) throws SpecException {
     for (ModuleTree.Statement assumption : proof.module().assumptions()) {
       if (!isTrue(assumption.formula())) {
-        Place place = assumption.formula().place();
-        throw new SpecException(
-            place.module() + ".tla",
-            place.line(),
-            place.column(),
+        throw errorAt(
+            assumption.formula().place(),
             "the assumption %s is false for the constants in %s"
                 .formatted(assumption.text(), source.configName()),
             null);
@@ -313,11 +311,8 @@ final class TlcModel implements AutoCloseable {
         throw beyondTlc;
       }
       if (!AssumptionProver.proves(solver.get(), assumption, constants())) {
-        Place place = assumption.place();
-        throw new SpecException(
-            place.module() + ".tla",
-            place.line(),
-            place.column(),
+        throw errorAt(
+            assumption.place(),
             "TLC cannot evaluate this assumption, and the solver cannot prove it for the constants"
                 + " of the small model. If it is true for other values, give them in "
                 + proof.module().name()
@@ -327,6 +322,10 @@ final class TlcModel implements AutoCloseable {
       provedAssumptions.add(assumption);
       return true;
     }
+  }
+
+  static SpecException errorAt(Place place, String message, @Nullable Throwable cause) {
+    return new SpecException(place.module() + ".tla", place.line(), place.column(), message, cause);
   }
 
   private SpecSource write(String module, SpecSource source, String config) {
@@ -588,9 +587,7 @@ final class TlcModel implements AutoCloseable {
   private String name(Term term) throws SpecException {
     String name = names.get(term);
     if (name == null) {
-      Place place = term.place();
-      throw new SpecException(
-          place.module() + ".tla", place.line(), place.column(), INFINITE_HISTORY, null);
+      throw errorAt(term.place(), INFINITE_HISTORY, null);
     }
     return name;
   }

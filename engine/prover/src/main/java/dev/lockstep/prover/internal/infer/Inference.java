@@ -301,7 +301,8 @@ final class Inference {
       report.note("This is a run of " + goal.spec() + ".");
       changes.ignoredBoundsNote().ifPresent(report::note);
       boolean isInvariant = goal.invariants().contains(run.claim());
-      ConstantDifferences.notes(run, isInvariant, userSpec, config).forEach(report::note);
+      ConstantDifferences.notes(run, isInvariant, userSpec, config, goal.spec())
+          .forEach(report::note);
     } else {
       report.note(changes.explanation(run));
     }

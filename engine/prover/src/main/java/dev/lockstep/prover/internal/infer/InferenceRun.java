@@ -77,11 +77,8 @@ public final class InferenceRun {
     String module = files.protocol().spec();
     // In an extension of a protocol, the name Spec stands for the protocol that it extends.
     String config = invariants.isEmpty() ? "" : "SPECIFICATION " + files.protocol().specification();
-    return new ProofSource(
-        new SpecSource(module, List.of(files.directory()), module + ".cfg", config),
-        files.protocol().substitutions(),
-        Optional.of(module),
-        List.copyOf(invariants));
+    SpecSource spec = new SpecSource(module, List.of(files.directory()), module + ".cfg", config);
+    return ProofSource.of(files, spec, ProofSource.Part.MAIN).withInvariants(invariants);
   }
 
   /** Makes {@link #result} return immediately with the results so far. */

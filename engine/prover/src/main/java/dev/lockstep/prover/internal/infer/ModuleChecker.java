@@ -55,7 +55,8 @@ final class ModuleChecker {
               spec.config()),
           base.overrides(),
           base.protocolSpec(),
-          List.of());
+          List.of(),
+          base.part());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -77,7 +77,7 @@ public final class Derivation {
       // The target is false again and again. If it is stable, it is therefore never true.
       Premise stable = inSteps(name + " once it is reached", implies(target, primed(target)));
       evaluated.add(inStates(name, target));
-      if (isAccepted(stable)) {
+      if (!oracles.isEmpty() && oracles.getLast().accepts(stable)) {
         premises.add(stable);
         assume(not(target));
       }
@@ -207,10 +207,6 @@ public final class Derivation {
     concluded.add(deduction.conclusion());
     assume(deduction.conclusion());
     return true;
-  }
-
-  private boolean isAccepted(Premise premise) throws InterruptedException {
-    return !oracles.isEmpty() && oracles.getLast().accepts(premise);
   }
 
   private Premise inStates(String title, Term predicate) {

@@ -198,6 +198,11 @@ public final class ProofObligations {
             .filter(name -> proof.module().definitions().containsKey(name + "Uses"))
             .findFirst()
             .orElse("");
+    Definition uses = proof.module().definitions().get(subject + "Uses");
+    if (!subject.isEmpty() && uses != null && !TermSyntax.is(uses.body(), Operator.TUPLE)) {
+      throw new TranslationException(
+          uses.body().place(), uses.name() + " has to list invariants, as in <<A, B'>>.");
+    }
     List<Invariant> usable = proof.usableIn(theorem);
     var _ = primedHints(subject, usable, system.now());
     return new LivenessObligations.Assumed(

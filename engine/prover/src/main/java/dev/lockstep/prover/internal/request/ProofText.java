@@ -230,16 +230,13 @@ final class ProofText {
       }
       before = state.values();
     }
-    counterexample
-        .loopsBackTo()
-        .ifPresent(
-            index ->
-                output.line(
-                    index == counterexample.states().size() - 1
-                        ? "    and then it stays in this state for ever"
-                        : "    and then it repeats its last %s for ever"
-                            .formatted(
-                                TextFormats.count(
-                                    counterexample.states().size() - index, "state"))));
+    int count = counterexample.states().size();
+    int repeated = count - counterexample.loopsBackTo().orElse(count);
+    if (repeated == 1) {
+      output.line("    and then it stays for ever in this state, in which nothing fair is enabled");
+      before.forEach((name, value) -> output.line("      /\\ " + name + " = " + value));
+    } else if (repeated > 1) {
+      output.line("    and then it repeats its last " + repeated + " states for ever");
+    }
   }
 }

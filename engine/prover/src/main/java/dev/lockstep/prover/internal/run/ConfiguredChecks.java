@@ -60,20 +60,16 @@ final class ConfiguredChecks {
       throws InterruptedException {
     SortedMap<String, List<String>> sections = new TreeMap<>(config.sections());
     sections.put(Configuration.PROPERTY, properties);
-    if (config.names("SPECIFICATION").isEmpty() && config.names("NEXT").isEmpty()) {
-      sections.put("SPECIFICATION", List.of(provedSpec));
-    }
-    String text =
+    Configuration checks =
         new Configuration(
-                config.constants(),
-                config.replacements(),
-                config.otherConstants(),
-                sections,
-                asksForDeadlock(spec, config))
-            .text();
+            config.constants(),
+            config.replacements(),
+            config.otherConstants(),
+            sections,
+            asksForDeadlock(spec, config));
     Conclusion found;
     try {
-      found = search(spec, text, MAX_STATES);
+      found = search(spec, checks, provedSpec, MAX_STATES);
     } catch (SpecException e) {
       notes.accept("The configured model cannot be checked: " + e.getMessage());
       return false;
@@ -104,20 +100,23 @@ final class ConfiguredChecks {
    * Checks one claim in the configured model. The verdict is inconclusive if the model is large.
    */
   static Verdict quickVerdict(
-      String claim, boolean isInvariant, SpecSource spec, Configuration config)
+      String claim, boolean isInvariant, SpecSource spec, Configuration config, String provedSpec)
       throws InterruptedException {
     List<String> invariants = isInvariant ? List.of(claim) : List.of();
     List<String> properties = isInvariant ? List.of() : List.of(claim);
     try {
-      String text = config.checking(invariants, properties, /* deadlock= */ false).text();
-      return search(spec, text, MAX_QUICK_STATES).verdict();
+      Configuration checks = config.checking(invariants, properties, /* deadlock= */ false);
+      return search(spec, checks, provedSpec, MAX_QUICK_STATES).verdict();
     } catch (SpecException incompleteModel) {
       return Verdict.INCONCLUSIVE;
     }
   }
 
-  private static Conclusion search(SpecSource spec, String config, long maxStates)
+  private static Conclusion search(
+      SpecSource spec, Configuration config, String provedSpec, long maxStates)
       throws SpecException, InterruptedException {
+    boolean namesSpec = !config.names("SPECIFICATION").isEmpty() || !config.names("NEXT").isEmpty();
+    String text = config.text() + (namesSpec ? "" : "\nSPECIFICATION " + provedSpec);
     // The output of this check must not replace the user's files.
     try (FileOverlay files = new FileOverlay()) {
       CheckOptions limits =
@@ -126,7 +125,7 @@ final class ConfiguredChecks {
               .withMaxStates(maxStates)
               .withBudget(MAX_TIME);
       return Checker.search(
-          new SpecSource(spec.module(), spec.directories(), spec.configName(), config),
+          new SpecSource(spec.module(), spec.directories(), spec.configName(), text),
           CheckRequest.builder().options(limits).overlay(files).build());
     }
   }

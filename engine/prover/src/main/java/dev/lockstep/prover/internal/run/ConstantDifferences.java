@@ -18,15 +18,19 @@ import java.util.TreeMap;
 public final class ConstantDifferences {
   private ConstantDifferences() {}
 
-  /** Returns the notes about a run that violates an invariant, or else a property. */
+  /** Returns the notes about a run of {@code provedSpec} that violates an invariant or property. */
   public static List<String> notes(
-      ProofCounterexample run, boolean isInvariant, SpecSource spec, Configuration config)
+      ProofCounterexample run,
+      boolean isInvariant,
+      SpecSource spec,
+      Configuration config,
+      String provedSpec)
       throws InterruptedException {
     List<String> notes = hints(run.constants(), config.constants());
     Verdict configured =
         notes.isEmpty()
             ? Verdict.INCONCLUSIVE
-            : ConfiguredChecks.quickVerdict(run.claim(), isInvariant, spec, config);
+            : ConfiguredChecks.quickVerdict(run.claim(), isInvariant, spec, config, provedSpec);
     if (configured == Verdict.HOLDS) {
       notes.addFirst(
           run.claim()

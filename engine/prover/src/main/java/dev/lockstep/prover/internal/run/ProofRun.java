@@ -13,6 +13,7 @@ import dev.lockstep.prover.internal.proof.Obligation;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofCoverage;
 import dev.lockstep.prover.internal.run.InferenceOrigin.Goal;
+import dev.lockstep.prover.internal.run.ProofSource.Part;
 import dev.lockstep.prover.internal.run.RequestedProof.Translated;
 import dev.lockstep.prover.internal.symbolic.EvaluationScope;
 import dev.lockstep.prover.internal.symbolic.TranslationException;
@@ -273,7 +274,8 @@ public final class ProofRun {
           plain.proof().theorems().stream()
               .flatMap(theorem -> theorem.claims().stream())
               .anyMatch(one -> one.name().equals(run.claim()) && one.kind() == Claim.Kind.ALWAYS);
-      notes.addAll(ConstantDifferences.notes(run, isInvariant, source.spec(), config));
+      notes.addAll(
+          ConstantDifferences.notes(run, isInvariant, source.spec(), config, specification));
     }
     if (verdict != Verdict.HOLDS) {
       return verdict;
@@ -477,7 +479,8 @@ public final class ProofRun {
     // In the catalog, the protocol's models check the spec's own theorems, so a note is enough.
     // A proof of liveness follows the proof of safety, which has already given that note.
     leftOut.stream()
-        .filter(one -> one.cause() == OmittedTheorem.Cause.EXTENDED && !source.isOfLiveness())
+        .filter(
+            one -> one.cause() == OmittedTheorem.Cause.EXTENDED && source.part() != Part.LIVENESS)
         .map(
             one ->
                 "The theorem at %s is not checked, because it is in an extended module: %s"
@@ -488,7 +491,7 @@ public final class ProofRun {
                 : text -> warnings.add(ResultCode.UNPROVED_EXTENDED_THEOREM.with(text)));
     source
         .protocolSpec()
-        .filter(spec -> !source.isOnWire() && !isAbout(proof, spec))
+        .filter(spec -> source.part() != Part.ON_WIRE && !isAbout(proof, spec))
         .ifPresent(
             spec ->
                 notes.add(

@@ -1,6 +1,7 @@
 package dev.lockstep.prover.internal.run;
 
 import dev.lockstep.catalog.internal.Catalog;
+import dev.lockstep.catalog.internal.Protocol;
 import dev.lockstep.catalog.internal.SpecFiles;
 import dev.lockstep.prover.internal.proof.Proof;
 import dev.lockstep.prover.internal.proof.ProofObligations;
@@ -33,26 +34,36 @@ public record ProofSource(
     SpecSource spec,
     Map<String, String> overrides,
     Optional<String> protocolSpec,
-    List<String> invariants) {
-  private static final String ON_WIRE = "OnWireProof";
+    List<String> invariants,
+    Part part) {
+
+  /** The proofs that a protocol may have. A user's own proof counts as {@code MAIN}. */
+  public enum Part {
+    MAIN,
+    ON_WIRE,
+    LIVENESS
+  }
 
   /** Creates the source of a user's own proof. */
   public ProofSource(SpecSource spec, Map<String, String> overrides) {
-    this(spec, overrides, Optional.empty(), List.of());
+    this(spec, overrides, Optional.empty(), List.of(), Part.MAIN);
   }
 
   /** Returns a source that asks for these invariants instead of the module's theorems. */
   public ProofSource withInvariants(List<String> names) {
-    return new ProofSource(spec, overrides, protocolSpec, List.copyOf(names));
+    return new ProofSource(spec, overrides, protocolSpec, List.copyOf(names), part);
   }
 
   /** Returns the source of a protocol's proof. The protocol must have a proof. */
   public static ProofSource of(SpecFiles files) throws IOException {
+    return of(files, specSource(files, files.protocol().proofModule()), Part.MAIN);
+  }
+
+  /** Returns a source in the files of a protocol, with the protocol's overrides. */
+  public static ProofSource of(SpecFiles files, SpecSource spec, Part part) {
+    Protocol protocol = files.protocol();
     return new ProofSource(
-        specSource(files, files.protocol().proofModule()),
-        files.protocol().substitutions(),
-        Optional.of(files.protocol().spec()),
-        List.of());
+        spec, protocol.substitutions(), Optional.of(protocol.spec()), List.of(), part);
   }
 
   /**
@@ -62,14 +73,18 @@ public record ProofSource(
    */
   public static Optional<ProofSource> onWire(SpecFiles files) throws IOException, SpecException {
     String spec = files.protocol().spec();
-    String module = spec.replaceFirst("Wire$", "") + ON_WIRE;
+    String module = spec.replaceFirst("Wire$", "") + "OnWireProof";
     if (!spec.endsWith("Wire") || !Files.exists(files.directory().resolve(module + ".tla"))) {
       return Optional.empty();
     }
     SpecSource source = specSource(files, module);
     return Optional.of(
         new ProofSource(
-            source, Configuration.of(source).replacements(), Optional.of(spec), List.of()));
+            source,
+            Configuration.of(source).replacements(),
+            Optional.of(spec),
+            List.of(),
+            Part.ON_WIRE));
   }
 
   /**
@@ -78,28 +93,13 @@ public record ProofSource(
   public static Optional<ProofSource> ofLiveness(SpecFiles files) throws IOException {
     String module = files.protocol().livenessProofModule();
     return Files.exists(files.directory().resolve(module + ".tla"))
-        ? Optional.of(
-            new ProofSource(
-                specSource(files, module),
-                files.protocol().substitutions(),
-                Optional.of(files.protocol().spec()),
-                List.of()))
+        ? Optional.of(of(files, specSource(files, module), Part.LIVENESS))
         : Optional.empty();
   }
 
   /** Returns the sources of the proofs that a protocol has in addition to its main one. */
   public static List<ProofSource> further(SpecFiles files) throws IOException, SpecException {
     return Stream.concat(onWire(files).stream(), ofLiveness(files).stream()).toList();
-  }
-
-  /** Returns whether this is a protocol's proof of liveness. */
-  boolean isOfLiveness() {
-    return protocolSpec.isPresent() && spec.module().endsWith("LivenessProof");
-  }
-
-  /** Returns whether this is the second proof of a wire spec, which is about another protocol. */
-  boolean isOnWire() {
-    return protocolSpec.isPresent() && spec.module().endsWith(ON_WIRE);
   }
 
   private static SpecSource specSource(SpecFiles files, String module) throws IOException {

@@ -91,7 +91,9 @@ final class CatalogProofsTest {
             config,
             Files.readString(chapter.resolve(config)));
     try (SmtSolver solver = SmtSolver.bundled()) {
-      ProofSource source = new ProofSource(spec, Map.of(), Optional.of("OrderedObject"), List.of());
+      ProofSource source =
+          new ProofSource(
+              spec, Map.of(), Optional.of("OrderedObject"), List.of(), ProofSource.Part.MAIN);
       ProofFindings result =
           new ProofRun(source, CatalogProofs.solving(solver), (what, done, all) -> {}).result();
 
