@@ -25,7 +25,5 @@ export default [
       "no-unused-vars": ["error", { vars: "local", caughtErrorsIgnorePattern: "^ignored$" }],
     },
   },
-  // The site's generator writes the index in front of this script.
-  { files: ["**/site/search.js"], languageOptions: { globals: { ENTRIES: "readonly" } } },
   { files: ["**/*.mjs", "**/src/test/**/*.js"], languageOptions: { globals: globals.node } },
 ];

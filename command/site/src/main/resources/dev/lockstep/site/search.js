@@ -1,6 +1,9 @@
-// The site's search, which finds the entries that contain every word of the query.
-// An entry is [address, title, title of the containing document or protocol, text, kind].
+// The site's search, which finds the entries that contain every word of the query. It runs on search.html, or in a dialog of another page.
+// An entry is [address, title, title of the containing document or protocol, kind]. The class SearchIndex writes the index.
 "use strict";
+
+/** The scripts of the index and of the texts put their data here. */
+const searchData = {};
 
 (() => {
   const MAX_RESULTS = 60;
@@ -8,16 +11,31 @@
   const EXACT_TITLE = 200;
   // A page comes before another page that is also known under its title, and before a section with that title. A
   // protocol's own page comes first, and the pages with its checks and results come last.
-  const WEIGHTS = { protocol: 1.4, page: 1.3, name: 1.15, part: 1, detail: 0.1 };
-  const field = document.getElementById("query");
-  const results = document.getElementById("results");
-  const count = document.getElementById("count");
-  const lower = ENTRIES.map((entry) => entry.map((part) => part.toLowerCase()));
-  const terms = lower.map(([, title]) => term(title));
+  const WEIGHTS = { protocol: 1.4, page: 1.3, name: 1.15, part: 1, detail: 0.3 };
+  const root = document.currentScript.src;
+  const field = document.querySelector("input#query");
+  const count = field.nextElementSibling;
+  const results = count.nextElementSibling;
+  const loads = new Map();
+  let index;
+
+  /** Loads a script of the site once, and returns the data that it leaves under `key`. */
+  function load(file, key) {
+    if (!loads.has(key)) {
+      loads.set(key, new Promise((resolve, onerror) => document.head.append(
+        Object.assign(document.createElement("script"), { src: new URL(file, root), onload: () => resolve(searchData[key]), onerror }))));
+    }
+    return loads.get(key);
+  }
 
   /** Reduces a title or a query to a form in which "The two generals" equals "two-generals", and "write" equals "writes". */
   function term(text) {
-    return text.replace(/\(.*\)/, "").replace(/['’]/g, "").replace(/-/g, " ").trim().replace(/^(the|an?) |s$/g, "");
+    return text.toLowerCase().replace(/\(.*\)/, "").replace(/['’]/g, "").replace(/-/g, " ").trim().replace(/^(the|an?) |s$/g, "");
+  }
+
+  /** Returns "elect" for "elections", "elected" and "electing". */
+  function stem(word) {
+    return word.replace(/(?<=\p{L}{3})s$/u, "").replace(/(?<=\p{L}{4})(ion|ing|ed|e)$/u, "");
   }
 
   /** Returns the index of a word in a text, or -1. A number must stand alone: 8 does not match x86, 580 or 1.8. */
@@ -25,36 +43,50 @@
     return /^\d+$/.test(word) ? text.search(new RegExp(`(?<!\\d[.,]?)${word}(?![.,]?\\d)`)) : text.indexOf(word);
   }
 
-  /** Scores how well a word matches an entry. A match in the title counts most, above all if it is the whole title. */
-  function score(word, [, title, of, text]) {
-    const at = indexOfWord(title, word);
-    if (title === word) {
-      return 100;
+  /** Scores the entries that contain a word or a phrase, as BM25 does. Another form of the word counts less, and a longer word much less. */
+  function scoresOf(word) {
+    const base = stem(word);
+    const weights = new Map();
+    for (const other of index.words) {
+      if (indexOfWord(other, base) >= 0 && other.includes(" ") === word.includes(" ")) {
+        const likeness = other === word ? 1 : stem(other) === base ? 0.8 : other.startsWith(word) ? 0.3 : other.includes(word) ? 0.1 : 0;
+        let entry = 0;
+        for (const number of likeness ? index.terms[other] : []) {
+          entry += number >> 4;
+          weights.set(entry, (weights.get(entry) ?? 0) + likeness * (number & 15));
+        }
+      }
     }
-    if (at >= 0) {
-      return at === 0 || /\W/.test(title[at - 1]) ? 40 : 20;
-    }
-    return indexOfWord(of, word) >= 0 ? 8 : indexOfWord(text, word) >= 0 ? 3 : 0;
+    const rarity = Math.log(1 + index.entries.length / weights.size);
+    return new Map([...weights].map(([entry, weight]) => [entry, (rarity * weight) / (weight + 3)]));
   }
 
-  /** Returns the indexes of the matching entries, best first, with only the best entry for each address. */
+  /** Returns the numbers of the matching entries, best first, with only the best entry for each address. */
   function find(words) {
-    const query = words.join(" ");
-    const wanted = term(query);
-    const found = [];
-    lower.forEach((entry, index) => {
-      const scores = words.map((word) => score(word, entry));
-      const exact = wanted && terms[index] === wanted ? EXACT_TITLE * words.length : 0;
-      if (exact || scores.every((one) => one > 0)) {
-        const together = words.length > 1 && entry[3].includes(query) ? 30 : 0;
-        const sum = scores.reduce((all, one) => all + one, together);
-        // Exact titles differ only in their weights, so that the spelling of the query does not change their order.
-        found.push([(exact || sum) * WEIGHTS[entry[4]], index]);
-      }
+    const wanted = term(field.value);
+    const ofWords = words.map(scoresOf);
+    const ofPhrases = words.slice(1).map((word, at) => scoresOf(`${words[at]} ${word}`));
+    const found = index.entries.map(([address, , , kind], entry) => {
+      const isMatch = ofWords.every((scores) => scores.has(entry));
+      const score = isMatch ? [...ofWords, ...ofPhrases].reduce((sum, scores) => sum + (scores.get(entry) ?? 0), 0) : 0;
+      return { entry, address, kind, score };
     });
+    const homeOf = ({ address }) => address.replace(/#.*/, "").replace(/^(specs\/[^/]+\/[^/]+)\/.*/, "$1/index.html");
+    // A protocol is about a subject if several entries in its folder are, whether or not its first paragraph names the subject.
+    const inFolder = Map.groupBy(found.filter(({ score }) => score > 0), homeOf);
+    const credit = (address) => (inFolder.get(address) ?? []).map(({ score }) => score).sort((one, other) => other - one)
+      .reduce((sum, score, rank) => sum + (0.4 * score) / (rank + 1) ** 1.5, 0);
+    // Exact titles differ only in their weights, so that the spelling of the query does not change their order. Otherwise, a page
+    // counts more if many documents link to it.
+    const rankOf = ({ entry, address, kind, score }) => WEIGHTS[kind] * (wanted && index.titles[entry] === wanted ? EXACT_TITLE
+      : (kind === "protocol" ? score / 2 + credit(address) : score) * (1 + (index.links[address.split("#")[0]] ?? 0)) ** 0.2);
+    const byRank = (one, other) => other.rank - one.rank;
     const seen = new Set();
-    return found.sort(([one, first], [other, second]) => other - one || first - second).map(([, index]) => index)
-      .filter((index) => !seen.has(ENTRIES[index][0]) && seen.add(ENTRIES[index][0]));
+    const ranked = found.map((each) => ({ ...each, rank: rankOf(each) })).filter(({ rank }) => rank > 0).sort(byRank)
+      .filter(({ address }) => !seen.has(address) && seen.add(address));
+    // Each further result from one protocol or document counts less, so that it does not crowd out the others.
+    Map.groupBy(ranked, homeOf).forEach((group) => group.forEach((each, place) => (each.rank /= Math.sqrt(place + 1))));
+    return ranked.sort(byRank).map(({ entry }) => entry);
   }
 
   /** Returns the index of the next space, so that an excerpt consists of whole words. */
@@ -93,23 +125,43 @@
     return line;
   }
 
+  function queryWords() {
+    return field.value.toLowerCase().match(/[\p{L}\d]+(?:(?<=\d)[.,]\d+)*/gu) ?? [];
+  }
+
+  const excerpts = new IntersectionObserver((changes) => changes.filter((change) => change.isIntersecting).forEach(async ({ target }) => {
+    const file = Math.floor(target.dataset.entry / index.textsPerFile);
+    const texts = await load(`search/${file}.js`, file);
+    target.replaceWith(excerpt(texts[target.dataset.entry % index.textsPerFile], queryWords()));
+  }), { rootMargin: "200px" });
+
   function show() {
-    const words = field.value.toLowerCase().split(/\s+/).filter((word) => word);
-    const found = words.length ? find(words) : [];
-    count.textContent = !words.length ? "" : found.length > MAX_RESULTS ? `${MAX_RESULTS} of ${found.length} results`
+    const words = queryWords();
+    const found = words.length && index ? find(words) : [];
+    count.textContent = !words.length ? "" : !index ? "Loading the index…" : found.length > MAX_RESULTS ? `${MAX_RESULTS} of ${found.length} results`
       : found.length === 1 ? "1 result" : found.length ? `${found.length} results` : "No entry contains all of these words.";
-    results.replaceChildren(...found.slice(0, MAX_RESULTS).map((index) => {
-      const [address, title, of, text, kind] = ENTRIES[index];
-      const link = document.createElement("a");
-      link.href = address;
+    excerpts.disconnect();
+    results.replaceChildren(...found.slice(0, MAX_RESULTS).map((entry) => {
+      const [address, title, of, kind] = index.entries[entry];
+      const [item, link, where, text] = ["li", "a", "span", "p"].map((name) => document.createElement(name));
+      link.href = new URL(address, root);
       link.textContent = kind === "name" ? of : title;
-      const where = document.createElement("span");
       where.textContent = kind === "name" ? title : of;
-      const item = document.createElement("li");
-      item.append(link, " ", where, excerpt(text, words));
+      text.dataset.entry = entry;
+      excerpts.observe(text);
+      item.append(link, " ", where, text);
       return item;
     }));
-    history.replaceState(null, "", field.value ? "#" + encodeURIComponent(field.value) : location.pathname);
+    if (!field.closest("dialog")) {
+      history.replaceState(null, "", field.value ? "#" + encodeURIComponent(field.value) : location.pathname);
+    }
+  }
+
+  async function loadIndex() {
+    const bytes = Uint8Array.from(atob(await load("search-index.js", "index")), (character) => character.charCodeAt(0));
+    const json = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).json();
+    index = { ...json, words: Object.keys(json.terms), titles: json.entries.map(([, title]) => term(title)) };
+    show();
   }
 
   /** The arrow keys move the focus from the search field through the results and back. */
@@ -125,9 +177,10 @@
     }
   });
   field.addEventListener("input", show);
-  field.value = decodeURIComponent(location.hash.slice(1));
-  field.focus();
-  if (field.value) {
-    show();
+  if (!field.closest("dialog")) {
+    field.value ||= new URLSearchParams("query=" + location.hash.slice(1)).get("query");
+    field.focus();
   }
+  show();
+  loadIndex().catch(() => (count.textContent = "The index cannot be loaded. Reload the page to try again."));
 })();

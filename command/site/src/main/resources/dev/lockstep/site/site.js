@@ -53,11 +53,24 @@
     }
   });
 
+  /** Returns a dialog with the search. On the way to the page of the search, the keys that are pressed meanwhile would be lost. */
+  function searchDialog(page) {
+    const dialog = Object.assign(document.createElement("dialog"), { className: "search", ariaLabel: "Search", closedBy: "any" });
+    dialog.innerHTML = `<input type="search" id="query" aria-label="Search all pages" placeholder="An action, a property, a word" autocomplete="off">
+      <p role="status"></p><ol class="results"></ol>`;
+    dialog.addEventListener("click", (event) => event.target.closest("a") && dialog.close());
+    document.body.append(dialog, Object.assign(document.createElement("script"), { src: new URL("search.js", page) }));
+    return dialog;
+  }
+
   document.addEventListener("keydown", (event) => {
     const search = document.getElementById("search-link");
     if (search && event.key === "/" && !event.ctrlKey && !event.metaKey && !event.altKey && !(event.target instanceof HTMLInputElement)) {
       event.preventDefault();
-      search.click();
+      const field = document.querySelector("input#query") ?? searchDialog(search.href).firstChild;
+      field.closest("dialog")?.showModal();
+      field.focus();
+      field.select();
     }
   });
 })();

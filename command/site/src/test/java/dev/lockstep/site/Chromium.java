@@ -28,8 +28,11 @@ final class Chromium {
   private Chromium() {}
 
   static ChromeDriver start(Path profile) {
+    return start(profile, new ChromeOptions());
+  }
+
+  static ChromeDriver start(Path profile, ChromeOptions options) {
     SELENIUM.setLevel(Level.SEVERE);
-    ChromeOptions options = new ChromeOptions();
     options.setBinary(find(System.getenv().getOrDefault("CHROME_BIN", "chromium")));
     options.addArguments(
         "--headless",

@@ -143,16 +143,16 @@ final class LearningPagesTest {
   }
 
   @Test
-  void the_search_index_has_the_other_names_of_a_page_and_marks_details() {
+  void the_search_index_has_the_other_names_of_a_page_and_marks_details() throws Exception {
     SearchIndex index = new SearchIndex();
     String text = "# Title\n\nText.\n\nAlso known as: 2PC, atomic\ncommit. See also this, too.\n";
 
     index.add("p/index.html", MarkdownRenderer.article(text, Optional::of));
     index.add("p/CHECKS.html", MarkdownRenderer.article("# Checks", Optional::of));
 
-    assertThat(index.script())
+    assertThat(SiteFixtures.searchIndexJson(index.script()))
         .contains("\"2PC\",\"Title\"", "\"atomic commit\",\"Title\"")
-        .contains("[\"p/CHECKS.html\",\"Checks\",\"\",\"\",\"detail\"]")
+        .contains("[\"p/CHECKS.html\",\"Checks\",\"\",\"detail\"]")
         .doesNotContain("\"too\"");
   }
 }

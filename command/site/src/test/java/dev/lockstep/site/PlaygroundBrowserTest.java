@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.catalog.internal.Catalog;
 import dev.lockstep.catalog.internal.Protocol;
 import dev.lockstep.catalog.internal.SpecFiles;
-import dev.lockstep.site.internal.build.Site;
-import dev.lockstep.site.internal.explore.EngineProcess;
 import dev.lockstep.site.internal.explore.Exploration;
 import dev.lockstep.site.internal.explore.ExploreServer;
+import dev.lockstep.site.internal.explore.ServedPlayground;
 import dev.lockstep.site.internal.html.PageTemplate;
 import dev.lockstep.site.internal.player.PlayerPages;
 import dev.lockstep.site.internal.playground.GraphFiles;
@@ -67,13 +66,7 @@ final class PlaygroundBrowserTest {
   static void start() throws Exception {
     browser = Chromium.start(directory.resolve("profile"));
     Catalog catalog = SiteFixtures.projectCatalog();
-    site = directory.resolve("site");
-    Site.makeWithPlaygrounds(
-        catalog,
-        List.of(catalog.protocol("lamport-clock")),
-        site,
-        SiteFixtures.optionsWithoutRuns(),
-        summary -> {});
+    site = SiteFixtures.clockSite();
     Protocol raft = catalog.protocol("raft");
     PageFile page = PageFile.parse(catalog, raft, RAFT_PAGE);
     PageFile.Playground entry = page.playgrounds().getFirst();
@@ -506,9 +499,9 @@ final class PlaygroundBrowserTest {
     SpecSource source =
         new SpecSource(
             "Flip", List.of(directory), "Flip.cfg", "INIT Init NEXT Flip PROPERTY StaysOff");
-    try (EngineProcess engine =
-            EngineProcess.start(Exploration.ofSpec(source), Duration.ofMinutes(1));
-        ExploreServer server = ExploreServer.start(engine, "Flip", 0)) {
+    try (ServedPlayground served =
+            ServedPlayground.start(Exploration.ofSpec(source), Duration.ofMinutes(1));
+        ExploreServer server = ExploreServer.start(served, 0)) {
       load(server.address().toString());
       assertThat(text(".play-verdict")).isEqualTo("Checked properties hold");
       assertThat(text(".play-side")).contains("Not checked here: a part of StaysOff");
@@ -542,9 +535,9 @@ final class PlaygroundBrowserTest {
     SpecSource source =
         new SpecSource(
             "Notes", List.of(directory), "Notes.cfg", "INIT Init NEXT Next CONSTRAINT Small");
-    try (EngineProcess engine =
-            EngineProcess.start(Exploration.ofSpec(source), Duration.ofMinutes(1));
-        ExploreServer server = ExploreServer.start(engine, "Notes", 0)) {
+    try (ServedPlayground served =
+            ServedPlayground.start(Exploration.ofSpec(source), Duration.ofMinutes(1));
+        ExploreServer server = ExploreServer.start(served, 0)) {
       load(server.address().toString());
       find(".play-initial input").sendKeys(Keys.ARROW_UP);
       awaitPlayer();
@@ -573,8 +566,8 @@ final class PlaygroundBrowserTest {
   }
 
   private static void explore(Exploration exploration, Runnable reader) throws Exception {
-    try (EngineProcess engine = EngineProcess.start(exploration, Duration.ofMinutes(1));
-        ExploreServer server = ExploreServer.start(engine, exploration.title(), 0)) {
+    try (ServedPlayground served = ServedPlayground.start(exploration, Duration.ofMinutes(1));
+        ExploreServer server = ExploreServer.start(served, 0)) {
       load(server.address().toString());
       reader.run();
       browser.get("about:blank");

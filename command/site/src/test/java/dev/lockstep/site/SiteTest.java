@@ -18,7 +18,9 @@ import dev.lockstep.site.internal.build.SiteException;
 import dev.lockstep.site.internal.code.JavaCodeIndex;
 import dev.lockstep.site.internal.code.SideBySidePage;
 import dev.lockstep.site.internal.code.SpecCodePairs;
+import dev.lockstep.site.internal.code.SpecReferences;
 import dev.lockstep.site.internal.graph.GraphPage;
+import dev.lockstep.site.internal.html.SourcePage;
 import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.site.internal.project.SiteMap;
 import dev.lockstep.site.internal.run.RunListPage;
@@ -258,9 +260,25 @@ class SiteTest {
 
     Site.make(CATALOG, List.of(protocol), pages, SiteFixtures.optionsWithoutRuns());
 
-    assertThat(pages.resolve(SearchIndex.FILE))
-        .content()
+    assertThat(SiteFixtures.searchIndexJson(Files.readString(pages.resolve(SearchIndex.FILE))))
         .contains("[\"specs/time/hybrid-clock/index.html\",\"hlc\",");
+  }
+
+  @Test
+  void a_tag_that_names_a_definition_links_to_it_in_a_listing_and_in_javadoc() throws Exception {
+    SpecReferences references = new SpecReferences(project, new SiteMap(project));
+    String listing =
+        SourcePage.body("A.java", "/** @see \"Raft.tla, BecomeLeader and Nothing\" */", "");
+
+    for (String html : List.of(listing, "<li>\"Raft.tla, BecomeLeader and Nothing\"</li>")) {
+      assertThat(references.link("a/A.html", html))
+          .containsPattern(
+              "<a href=\"../specs/consensus/raft/Raft.tla.html#L\\d+\">BecomeLeader</a> and"
+                  + " Nothing");
+    }
+    assertThat(TestData.filesBelow(site, "LamportClock.java.html").getFirst())
+        .content()
+        .containsPattern("LamportClock.tla.html#L\\d+\">Tick</a>");
   }
 
   @Test

@@ -11,9 +11,9 @@ import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.shutdown.GracefulStop;
 import dev.lockstep.site.internal.book.LiveBook;
-import dev.lockstep.site.internal.explore.EngineProcess;
 import dev.lockstep.site.internal.explore.Exploration;
 import dev.lockstep.site.internal.explore.ExploreServer;
+import dev.lockstep.site.internal.explore.ServedPlayground;
 import dev.lockstep.site.internal.project.PageFileException;
 import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.tlc.SpecException;
@@ -44,7 +44,8 @@ import picocli.CommandLine.Parameters;
       "lockstep explore [OPTIONS] FILE.tla"
     },
     description = {
-      "Without arguments, this command serves the pages of all protocols and the manual.",
+      "Without arguments, this command serves the pages of all protocols and the manual. The page"
+          + " of your own spec follows your edits.",
       "A playground draws the state, and has a button for each possible step. It shows whether the"
           + " properties hold, and which guard is false if a step is not possible.",
       "This command prints the address of the page, and serves it on the loopback interface until"
@@ -61,8 +62,11 @@ public final class ExploreCommand implements Callable<Integer> {
 
   private static final int MAX_PORT = 65_535;
 
+  /** Matches a run such as {@code 0.k3f9,cut=s1:s2}, alone or in the address of a page. */
   private static final Pattern LINK =
-      Pattern.compile(".*#(?:exercise:(?<twin>[\\w-]+)|(?<playground>[\\w-]+))/[^/]*");
+      Pattern.compile(
+          "(?:.*(?:#|\\?run=)(?:exercise:(?<twin>[\\w-]+)|(?<playground>[\\w-]+))/|.*/)?"
+              + "(?<run>\\d[\\w.-]*(?:,[^/#]*)?)(?:#[\\w-]*)?");
 
   @Mixin CommandOutput output;
 
@@ -126,8 +130,9 @@ public final class ExploreCommand implements Callable<Integer> {
   public Integer call() throws InputException, SpecException, IOException, InterruptedException {
     rejectIf(port < 0 || port > MAX_PORT, "--port must be between 0 and " + MAX_PORT);
     rejectIf(timeoutSeconds < 1, "--step-timeout must be at least 1");
-    Optional<String> path = steps.map(text -> text.substring(text.lastIndexOf('/') + 1));
-    if (path.isPresent() && !ExploreServer.isPath(path.get())) {
+    Optional<String> run =
+        steps.map(LINK::matcher).filter(Matcher::matches).map(link -> link.group("run"));
+    if (steps.isPresent() && run.isEmpty()) {
       throw InputException.of("--start is neither a link to a state nor a list of steps")
           .hint("The button \"Link\" of a playground gives such a link.");
     }
@@ -139,9 +144,9 @@ public final class ExploreCommand implements Callable<Integer> {
           serve("All protocols and the manual", ExploreServer.start(book, port));
         }
       } else {
-        Exploration exploration = exploration().startingAt(path.orElse(""));
-        try (EngineProcess engine = EngineProcess.start(exploration, timeout)) {
-          serve(exploration.title(), ExploreServer.start(engine, exploration.title(), port));
+        Exploration exploration = exploration().startingAt(run.orElse(""));
+        try (ServedPlayground served = ServedPlayground.start(exploration, timeout)) {
+          serve(exploration.title(), ExploreServer.start(served, port));
         }
       }
     } catch (BindException e) {
@@ -196,7 +201,7 @@ public final class ExploreCommand implements Callable<Integer> {
         return Exploration.ofExercise(known, twin.get());
       }
       return Exploration.ofProtocol(
-          catalog, known, isLink ? Optional.of(link.group("playground")) : playground);
+          catalog, known, isLink ? Optional.ofNullable(link.group("playground")) : playground);
     } catch (IllegalArgumentException e) {
       throw InputException.from(e);
     }

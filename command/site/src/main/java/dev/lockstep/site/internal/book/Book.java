@@ -9,6 +9,7 @@ import dev.lockstep.site.internal.article.SiteLinks;
 import dev.lockstep.site.internal.code.JavaCodeIndex;
 import dev.lockstep.site.internal.code.SideBySidePage;
 import dev.lockstep.site.internal.code.SpecCodePairs;
+import dev.lockstep.site.internal.code.SpecReferences;
 import dev.lockstep.site.internal.graph.GraphPage;
 import dev.lockstep.site.internal.html.Html;
 import dev.lockstep.site.internal.html.PageTemplate;
@@ -25,6 +26,7 @@ import dev.lockstep.site.internal.project.SiteMap;
 import dev.lockstep.site.internal.run.RunListPage;
 import dev.lockstep.site.internal.run.RunPage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,8 +35,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pages of the site that need no model checker. Each page is rendered when it is asked for, so
@@ -62,6 +66,8 @@ public final class Book {
   private final Set<Protocol> graphs = new HashSet<>();
   private final Map<Protocol, SpecCodePairs> pairs = new LinkedHashMap<>();
   private final Map<String, Article> articles = new HashMap<>();
+  private final SpecReferences references;
+  private @Nullable SearchIndex searchIndex;
 
   /**
    * Lists the pages.
@@ -74,6 +80,10 @@ public final class Book {
     this.project = project;
     this.javadoc = javadoc;
     this.contents = new SiteMap(project);
+    this.references = new SpecReferences(project, contents);
+    javadoc
+        .pages()
+        .forEach((path, file) -> add(path, () -> references.link(path, Files.readString(file))));
     for (Protocol protocol : project.protocols()) {
       addRuns(protocol, exists);
       addPlayer(protocol, exists, isLive);
@@ -91,7 +101,9 @@ public final class Book {
     addPage(SiteMap.FRONT_PAGE, "Lockstep", Width.TEXT, this::frontPage);
     addPage(PageTemplate.SEARCH, "Search", Width.TEXT, () -> PageTemplate.resource("search.html"));
     add("search.js", () -> PageTemplate.resource("search.js"));
-    add(SearchIndex.FILE, this::searchIndex);
+    add(SearchIndex.FILE, () -> searchIndex().script());
+    IntStream.range(0, SearchIndex.TEXT_FILES)
+        .forEach(file -> add(SearchIndex.textFile(file), () -> searchIndex().textScript(file)));
     PageTemplate.assets().forEach((path, text) -> add(path, () -> text));
     PlayerAssets.files().forEach((path, text) -> add(path, () -> text));
   }
@@ -286,11 +298,14 @@ public final class Book {
         .page(project.root(), file)
         .ifPresent(page -> links.append(Html.link(RelativeLinks.between(path, page), "Javadoc")));
     String ways = links.isEmpty() ? "" : "<p class=\"ways\">" + links + "</p>\n";
-    String body = SourcePage.body(file, project.read(file), ways);
+    String body = references.link(path, SourcePage.body(file, project.read(file), ways));
     return PageTemplate.page(path, file.substring(file.lastIndexOf('/') + 1), Width.FULL, body);
   }
 
-  private String searchIndex() throws IOException {
+  private SearchIndex searchIndex() throws IOException {
+    if (searchIndex != null) {
+      return searchIndex;
+    }
     SearchIndex index = new SearchIndex();
     for (Protocol protocol : project.protocols()) {
       String title = protocol.title();
@@ -317,6 +332,7 @@ public final class Book {
     for (String file : contents.documents()) {
       index.add(contents.page(file).orElseThrow(), article(file));
     }
-    return index.script();
+    searchIndex = index;
+    return index;
   }
 }

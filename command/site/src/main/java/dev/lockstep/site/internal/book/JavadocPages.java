@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The Javadoc pages of the modules for which Maven has generated them. */
@@ -19,6 +21,7 @@ public final class JavadocPages {
   private static final String SOURCES = "/src/main/java/";
 
   private final List<String> modules = new ArrayList<>();
+  private final Map<String, Path> pages = new TreeMap<>();
 
   JavadocPages() {}
 
@@ -46,9 +49,18 @@ public final class JavadocPages {
         Path copy = folder.resolve(module).resolve(from.relativize(page));
         Files.createDirectories(copy.getParent());
         Files.copy(page, copy);
+        if (page.toString().endsWith(".html") && Files.readString(page).contains(".tla")) {
+          javadoc.pages.put(
+              "javadoc/" + folder.relativize(copy).toString().replace('\\', '/'), page);
+        }
       }
     }
     return javadoc;
+  }
+
+  /** Returns the generated pages that mention a spec, by their paths on the site. */
+  Map<String, Path> pages() {
+    return pages;
   }
 
   /** Returns the modules that have Javadoc. */

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -145,15 +146,18 @@ public final class Site {
 
   /** Writes the pages that need no model checker, and returns their number. */
   private static int write(Book book, StagedFolder folder) throws IOException {
-    List<String> paths = new ArrayList<>(book.paths());
-    for (String path : paths) {
-      folder.write(path, book.text(path).orElseThrow());
+    Set<String> written = new HashSet<>();
+    // Each page may link to further source listings, and so may those.
+    for (List<String> paths = book.paths();
+        !written.containsAll(paths);
+        paths = book.sourcePaths()) {
+      for (String path : paths) {
+        if (written.add(path)) {
+          folder.write(path, book.text(path).orElseThrow());
+        }
+      }
     }
-    for (String path : book.sourcePaths()) {
-      folder.write(path, book.text(path).orElseThrow());
-      paths.add(path);
-    }
-    return countPages(paths);
+    return countPages(written);
   }
 
   private static int countPages(Collection<String> paths) {

@@ -123,7 +123,8 @@ public final class EngineProcess implements AutoCloseable {
     Worker started = launch();
     try {
       Duration limit = timeout.compareTo(MIN_LOAD_TIMEOUT) > 0 ? timeout : MIN_LOAD_TIMEOUT;
-      about = ask(started, exploration.toJson(), limit, "the initial states").toString();
+      JsonNode answer = ask(started, exploration.toJson(), limit, "the initial states");
+      about = ((ObjectNode) answer).put("startText", exploration.steps()).toString();
       return started;
     } catch (SpecException e) {
       started.child().close();

@@ -106,8 +106,9 @@ final class EngineWorker {
         : playground.position(path(request.substring(POSITION.length())));
   }
 
+  /** Returns the path of a run, without the options that follow it, such as the cut links. */
   static List<String> path(String text) {
-    return List.of(text.split("\\.", -1));
+    return List.of(text.split(",", 2)[0].split("\\.", -1));
   }
 
   private static ObjectNode error(@Nullable String message) {

@@ -26,7 +26,7 @@ import java.util.Optional;
  * @param names for a spec of the catalog, the protocol and the name of its playground, exercise or
  *     model. For a user's spec, the module, the name and the text of the configuration, and the
  *     search path
- * @param steps the path at which the page opens, or an empty string for the usual start
+ * @param steps the run at which the page opens, or an empty string for the usual start
  */
 public record Exploration(Kind kind, String title, List<String> names, String steps) {
 
@@ -102,17 +102,21 @@ public record Exploration(Kind kind, String title, List<String> names, String st
     return new Exploration(Kind.EXERCISE, title, List.of(protocol.name(), twin), "");
   }
 
-  /** Returns this description with a path at which the page opens. */
+  /** Returns this description with a run at which the page opens, as a link gives it. */
   public Exploration startingAt(String path) {
     return new Exploration(kind, title, names, path);
+  }
+
+  /** Returns the source of a user's spec. */
+  SpecSource source() {
+    List<Path> directories = names.stream().skip(3).map(Path::of).toList();
+    return new SpecSource(names.get(0), directories, names.get(1), names.get(2));
   }
 
   /** Loads the spec. Its files stay until the process ends. */
   LivePlayground open() throws SpecException, IOException {
     if (kind == Kind.SPEC) {
-      List<Path> directories = names.stream().skip(3).map(Path::of).toList();
-      SpecSource source = new SpecSource(names.get(0), directories, names.get(1), names.get(2));
-      return LivePlayground.ofSpec(source);
+      return LivePlayground.ofSpec(source());
     }
     Catalog catalog = Catalog.load();
     Protocol protocol = catalog.protocol(names.get(0));

@@ -12,10 +12,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.lockstep.site.internal.html.PageTemplate;
-import dev.lockstep.site.internal.player.PlayerAssets;
-import dev.lockstep.site.internal.player.PlayerPages;
-import dev.lockstep.site.internal.project.SiteMap;
 import dev.lockstep.tlc.SpecException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,10 +19,8 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -79,25 +73,17 @@ public final class ExploreServer implements AutoCloseable {
     /** Returns the answer of the playground at {@code folder}, if there is one. */
     Optional<String> ask(String folder, Query query)
         throws SpecException, IOException, InterruptedException;
+
+    /** Returns letters and digits that change with the spec, or nothing if it is not followed. */
+    default String version() {
+      return "";
+    }
   }
 
   /** A request for the process of a playground. */
   public interface Query {
     /** Returns the answer as JSON. */
     String askOf(EngineProcess engine) throws SpecException, InterruptedException;
-  }
-
-  private record OnePlayground(EngineProcess engine, Map<String, String> files) implements Content {
-    @Override
-    public Optional<String> file(String path) {
-      return Optional.ofNullable(files.get(path));
-    }
-
-    @Override
-    public Optional<String> ask(String folder, Query query)
-        throws SpecException, InterruptedException {
-      return folder.isEmpty() ? Optional.of(query.askOf(engine)) : Optional.empty();
-    }
   }
 
   private record Response(int status, String type, String body) {
@@ -133,15 +119,6 @@ public final class ExploreServer implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(loopback, port), 0);
   }
 
-  /** Starts a server for one playground. Closing the server does not close the engine. */
-  public static ExploreServer start(EngineProcess engine, String title, int port)
-      throws IOException {
-    Map<String, String> files = new HashMap<>(PageTemplate.assets());
-    files.putAll(PlayerAssets.files());
-    files.put(SiteMap.FRONT_PAGE, PlayerPages.live(title));
-    return start(new OnePlayground(engine, files), port);
-  }
-
   /**
    * Starts a server on the loopback interface.
    *
@@ -154,11 +131,6 @@ public final class ExploreServer implements AutoCloseable {
     started.server.createContext("/", started::handle);
     started.server.start();
     return started;
-  }
-
-  /** Returns whether a text has the form of a path in a link, such as {@code 0.k3f9.a81c}. */
-  public static boolean isPath(String text) {
-    return PATH.matcher(text).matches();
   }
 
   /** Returns the address of the page, which contains the token. */
@@ -215,6 +187,7 @@ public final class ExploreServer implements AutoCloseable {
         case "position" ->
             position(folder, exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES + 1));
         case "about" -> Response.of("application/json", content.ask(folder, EngineProcess::about));
+        case "version" -> new Response(HTTP_OK, "application/json", '"' + content.version() + '"');
         case "" -> Response.of("text/html", content.file(folder + "index.html"));
         default -> Response.of(type(name), content.file(folder + name));
       };
@@ -239,7 +212,7 @@ public final class ExploreServer implements AutoCloseable {
       return Response.error(HTTP_ENTITY_TOO_LARGE, "The run has too many steps. Restart it.");
     }
     String path = new String(request, UTF_8);
-    if (!isPath(path) && !List.of("code", "normal-run", "goal").contains(path)) {
+    if (!PATH.matcher(path).matches() && !List.of("code", "normal-run", "goal").contains(path)) {
       return Response.error(HTTP_BAD_REQUEST, "The request is not a list of steps.");
     }
     return Response.of("application/json", content.ask(folder, engine -> engine.position(path)));

@@ -3,6 +3,9 @@
 /** The time between two steps at normal speed. */
 const STEP_MILLIS = 650;
 
+/** The time for which Play rests at its goal, at any speed, so that the reader can read the caption. */
+const GOAL_MILLIS = 3000;
+
 class Autoplay extends Play {
   constructor(player) {
     super(player.game, player.map);
@@ -49,7 +52,7 @@ class Autoplay extends Play {
     player.element.dataset.play = !this.isOn ? "paused" : step ? "running" : "waiting";
     this.toggle.textContent = this.isOn ? "Pause" : "Play";
     if (this.isOn && step) {
-      const millis = STEP_MILLIS / Number(this.speed.value);
+      const millis = this.isAtGoal && this.game.at > 0 && !this.wantsRequest ? GOAL_MILLIS : STEP_MILLIS / Number(this.speed.value);
       player.map.deliver(step, millis);
       this.takeLater(step, millis);
     }

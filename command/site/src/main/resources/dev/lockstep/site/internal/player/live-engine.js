@@ -1,6 +1,8 @@
 // The source of positions that asks the server of `lockstep explore`.
 
 class LiveEngine {
+  base = "";
+
   /** Returns a source for the server from which the page came. `base` is the folder of the playground on it. */
   static async connect(base = "") {
     const engine = new LiveEngine();

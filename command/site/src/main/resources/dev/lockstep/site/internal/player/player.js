@@ -29,8 +29,9 @@ function guardsOf(steps) {
 
 class Player {
   /**
-   * Creates a player for a StoredGraph or a LiveEngine. `host` connects it with its page: `linkTo(path)` returns the address of a state,
-   * `commandFor(path)` returns the command that continues from it or null, and `moved(path)` is told the path after each change.
+   * Creates a player for a StoredGraph or a LiveEngine. `host` connects it with its page: `linkTo(run)` returns the address of a state,
+   * `commandFor(run)` returns the command that continues from it or null, and `moved(run)` is told the run after each change. A run has
+   * a `path` and its `cuts`, and may have `undone` steps, the `titles` of its steps, and `isSolution`.
    */
   constructor(source, host) {
     this.about = source.about;
@@ -88,7 +89,7 @@ class Player {
         this.board),
       h("div", { class: "play-dock" }, this.tip, this.caption));
     this.details = h("details", { class: "play-details", open: true, ontoggle: () => this.game.moves.length && this.showHistory() },
-      h("summary", {}, this.exercise ? "Properties and steps so far" : "The step in TLA+ and Java, properties, and steps so far"),
+      h("summary", {}, this.exercise ? "Properties and steps so far" : `The step in ${this.about.name ? "TLA+ and Java" : "the spec"}, properties, and steps so far`),
       this.sourcePanel.element,
       h("div", { class: "play-side" },
         this.propertyRows.length || this.about.unjudged.length
@@ -181,25 +182,56 @@ class Player {
     return this.queue;
   }
 
-  /** Plays the steps of a link, as far as they are valid. */
-  open(path) {
+  /** Begins with a run, as far as it is valid, or else with the model's opening. The host keeps the whole run until the reader moves. */
+  open(run) {
     return this.run(async () => {
+      const { game, map } = this;
+      const { path, cuts = [], undone = [], titles, isSolution } = run ?? { path: this.about.opening };
       this.autoplay.pause();
-      this.isSolution = false;
-      const stop = await this.game.follow(path);
-      if (!stop) {
-        return path === this.about.opening && path.length > 1
-          ? ["", h("p", {}, h("strong", {}, "Choose a step. "), `This model begins with ${count(path.length - 1, "fixed step")}, which “Steps so far” lists.`)]
-          : null;
+      const stop = await game.follow([...path, ...undone]);
+      game.goTo(path.length - 1);
+      this.isSolution = Boolean(isSolution && this.exercise && !stop);
+      this.view = new StateView(this.about.settings, this.about.variables, game.moves[0].position.state);
+      this.nodes.prepend(this.view.element);
+      map.findNodes(this.view, game.position.state);
+      const links = map.nodes.flatMap((one) => map.nodes.filter((other) => other !== one).map((other) => Links.link(one, other)));
+      map.cut = new Set(cuts.filter((link) => links.includes(link)));
+      this.reported = runText(this.currentRun());
+      if (stop?.number < path.length) {
+        return this.describeStop(stop, { path, cuts }, titles?.[stop.number]);
       }
-      const lead = stop.number === 0
-        ? "The link names an initial state that this page does not have, so the run begins in the first one."
-        : `The link has ${count(path.length - 1, "step")}, but step ${stop.number} cannot be taken here, so this is the state before it.`;
-      const command = stop.number > 0 && this.host.commandFor(path);
-      return ["unsure", h("p", {}, h("strong", {}, lead), " ",
-        stop.error ? stop.error.message : stop.step ? "That step is beyond this model." : "The link may be damaged, or may be for another version of the spec."),
-      command && stop.step ? copyField("Command that plays the whole link", command) : null];
+      const unknown = cuts.find((link) => !map.cut.has(link));
+      return unknown ? ["unsure", h("p", {}, h("strong", {}, `The address cuts the link between ${shortened(unknown, 60)}, which this map does not have.`))]
+        : !run && path.length > 1 ? ["", h("p", {}, h("strong", {}, "Choose a step. "), `This model begins with ${count(path.length - 1, "fixed step")}, which “Steps so far” lists.`)]
+          : null;
     });
+  }
+
+  /** Returns the notice about the first step of a run that was not taken. `title` is that step's title, if the page has shown it before. */
+  describeStop({ number, step, error }, run, title) {
+    const lead = number === 0
+      ? "The link names an initial state that this page does not have, so the run begins in the first one."
+      : `The run has ${count(run.path.length - 1, "step")}, but step ${number}${title ? `, “${title}”,` : ""} cannot be taken here, so this is the state before it.`;
+    const { position } = this.game;
+    const refusals = position.refused.filter((refusal) => number > 0 && this.wording.title(refusal) === title);
+    const command = step && this.host.commandFor(run);
+    return ["unsure", h("p", {}, h("strong", {}, lead), " ", error?.message ?? position.problem
+      ?? (step ? "That step is beyond this model." : refusals.length ? "This condition is false:" : "The spec may have changed, or the link may be damaged.")),
+    guardsOf(refusals), command ? copyField("Command that plays the whole link", command) : null];
+  }
+
+  currentRun() {
+    const { path, moves, at } = this.game;
+    return { path, cuts: [...this.map.cut], undone: moves.slice(at + 1).map(({ step }) => step.id), isSolution: this.isSolution };
+  }
+
+  /** Tells the host the run, unless it is the one that was opened or reported last. */
+  report() {
+    const run = this.currentRun();
+    if (runText(run) !== this.reported) {
+      this.reported = runText(run);
+      this.host.moved({ ...run, titles: this.game.moves.map(({ step }) => step && this.wording.title(step)) });
+    }
   }
 
   choose(step, button) {
@@ -253,7 +285,7 @@ class Player {
   }
 
   async showLink() {
-    await this.interrupt(() => ["", h("p", {}, "This link opens the current state, with the steps that led to it."), copyField("Link to this state", this.host.linkTo(this.game.path))]);
+    await this.interrupt(() => ["", h("p", {}, "This link opens the current state, with its cut links and the steps that led to it."), copyField("Link to this state", this.host.linkTo({ path: this.game.path, cuts: [...this.map.cut] }))]);
     this.caption.querySelector("button").focus({ preventScroll: true });
   }
 
@@ -262,10 +294,6 @@ class Player {
   show() {
     const { game } = this;
     const focus = this.rememberFocus();
-    if (!this.view) {
-      this.view = new StateView(this.about.settings, this.about.variables, game.moves[0].position.state);
-      this.nodes.prepend(this.view.element);
-    }
     const { arrivals, delivered } = this.messagesSoFar();
     // In an exercise, a fault that the model leaves out is only a distraction.
     const steps = game.position.steps.filter((step) => !(this.exercise && step.fault && step.status === "bound"));
@@ -299,7 +327,7 @@ class Player {
     this.showHistory();
     this.showRefused();
     this.restoreFocus(focus);
-    this.host.moved(game.path);
+    this.report();
   }
 
   /**
@@ -473,6 +501,8 @@ class Player {
     this.tip.hidden = true;
     this.caption.className = "play-caption " + tone;
     fill(this.caption, content.flat());
+    // The sentence that gives a caption its tone, such as "Solved!", comes last.
+    this.caption.scrollTop = tone && withChanges ? this.caption.scrollHeight : 0;
     if (hadFocus) {
       this.caption.focus({ preventScroll: true });
     }
@@ -516,7 +546,7 @@ class Player {
   }
 
   continuation(path) {
-    const command = this.host.commandFor(path);
+    const command = this.host.commandFor({ path, cuts: [...this.map.cut] });
     return command ? [h("p", { class: "play-meaning" }, "This command continues from here on your computer:"), copyField("Command that continues from here", command)] : [];
   }
 
