@@ -54,6 +54,19 @@ final class Campaign {
       Duration shrinkTime,
       Path output) {}
 
+  /** The results of a run that must not depend on the reuse of classes. */
+  private record Outcome(Schedule played, String logs, List<?> findings) {
+    static Outcome of(Recording run, Path folder) throws IOException {
+      return new Outcome(
+          run.played(),
+          RunLogs.checksumWithoutSteps(folder),
+          List.of(
+              Optional.ofNullable(run.hosts().recovery()),
+              run.problems().stream().map(Diagnostic::code).toList(),
+              run.unread().stream().map(Summary::type).toList()));
+    }
+  }
+
   /** The longest time for the faults of one run, which bounds the logs and the schedules. */
   private static final Duration MAX_RUN_LENGTH = Duration.ofSeconds(30);
 
@@ -65,6 +78,9 @@ final class Campaign {
    * library that hangs now and then may still show a violation in a later run.
    */
   private static final int MAX_BROKEN_RUNS = 3;
+
+  /** The time that a run on hosts may take beyond the end of the search. */
+  private static final Duration OVERTIME = Duration.ofMinutes(2);
 
   private static final int MAX_SHOWN_STEPS = 20;
 
@@ -91,6 +107,11 @@ final class Campaign {
 
   /** The reasons of the inconclusive runs that were repeated with fresh classes. */
   private final Set<ResultCode> comparedReasons = EnumSet.noneOf(ResultCode.class);
+
+  /** The first complete run on hosts. Up to this run, every process has fresh classes. */
+  private @Nullable Outcome reference;
+
+  private boolean isReferenceRepeated;
 
   /** The seed of the run since which no process reuses classes. */
   private OptionalLong freshClassesSeed = OptionalLong.empty();
@@ -177,15 +198,29 @@ final class Campaign {
   }
 
   private CheckedRun next(int index) throws IOException, InterruptedException {
+    runner.limitRuns(timeLeft().plus(OVERTIME));
+    Set<ResultCode> earlierWarnings = Set.copyOf(warnings.keySet());
     CheckedRun found = attempt(index, plan.output());
+    if (reference != null
+        && !found.isCutOff()
+        && isChangedByReuse(reference, found.folder().resolve("comparison"))) {
+      useFreshClasses(reference.played());
+      warnings.keySet().retainAll(earlierWarnings);
+      return next(index);
+    }
     boolean isKnown = symptoms.isKnown(found);
     boolean isRepeat = found.verdict() == Verdict.VIOLATED && !symptoms.isFirst(found);
     // A confirmation on hosts starts a JVM, so each symptom gets only one.
     boolean isUnconfirmed = isKnown || (hasHosts && isRepeat);
     CheckedRun run = isUnconfirmed ? found : confirmed(found);
     if (isCausedByReuse(index, found, run)) {
-      useFreshClasses(found);
+      useFreshClasses(found.recording().played());
+      warnings.keySet().retainAll(earlierWarnings);
       return next(index);
+    }
+    if (hasHosts && reference == null && !found.recording().isBroken()) {
+      reference = Outcome.of(found.recording(), found.folder());
+      runner.reuseClasses(freshClassesSeed.isEmpty());
     }
     symptoms.add(run);
     HostResults hosts = run.recording().hosts();
@@ -224,6 +259,27 @@ final class Campaign {
   }
 
   /**
+   * Returns whether a run that had fresh classes differs with reused ones. A search makes this test
+   * once, after the next run has left its classes behind.
+   */
+  private boolean isChangedByReuse(Outcome fresh, Path scratch)
+      throws IOException, InterruptedException {
+    if (isReferenceRepeated || freshClassesSeed.isPresent()) {
+      return false;
+    }
+    isReferenceRepeated = true;
+    Schedule played = fresh.played();
+    try {
+      Recording reused =
+          perform(runner, played.seed(), Optional.of(played), Duration.ZERO, scratch);
+      Outcome again = Outcome.of(reused, scratch);
+      return !again.logs().equals(fresh.logs()) || !again.findings().equals(fresh.findings());
+    } finally {
+      Folders.delete(scratch);
+    }
+  }
+
+  /**
    * Returns whether an inconclusive run differs with fresh classes, but keeps its verdict with
    * reused ones. Each reason gets only one such test.
    *
@@ -231,8 +287,9 @@ final class Campaign {
    */
   private boolean isCausedByReuse(int index, CheckedRun found, CheckedRun confirmed)
       throws IOException, InterruptedException {
-    if (!hasHosts
+    if (reference == null
         || freshClassesSeed.isPresent()
+        || found.isCutOff()
         || symptoms.isKnown(found)
         || confirmed.reasonCode().filter(comparedReasons::add).isEmpty()) {
       return false;
@@ -250,10 +307,10 @@ final class Campaign {
     }
   }
 
-  private void useFreshClasses(CheckedRun differing) {
+  private void useFreshClasses(Schedule differing) {
     runner.reuseClasses(false);
     if (freshClassesSeed.isEmpty()) {
-      freshClassesSeed = OptionalLong.of(differing.recording().played().seed());
+      freshClassesSeed = OptionalLong.of(differing.seed());
     }
   }
 
@@ -323,7 +380,7 @@ final class Campaign {
       // A program may run differently in a used JVM, but fail alike in each new one.
       CheckedRun fresh = check(replay, folder);
       if (fresh.failsLike(run)) {
-        useFreshClasses(run);
+        useFreshClasses(played);
         return confirmed(fresh, /* mayBeReplaced= */ false);
       }
     }
@@ -548,6 +605,7 @@ final class Campaign {
   private Optional<CheckedRun> shrink(CheckedRun original)
       throws IOException, InterruptedException {
     Duration end = elapsed().plus(plan.shrinkTime());
+    runner.limitRuns(plan.shrinkTime().plus(OVERTIME));
     Path scratch = original.folder().resolve("trial");
     Path shrunk = original.folder().resolve("shrunk");
     List<CheckedRun> failed = new ArrayList<>();

@@ -159,6 +159,10 @@ record CheckedRun(
     return recording.isBroken() || messages.filter(Finding::isUncheckable).isPresent();
   }
 
+  boolean isCutOff() {
+    return recording.problems().stream().anyMatch(one -> one.code() == ResultCode.BUDGET_EXHAUSTED);
+  }
+
   /** Returns whether a check that is violated in {@code other} is violated in this run too. */
   boolean failsLike(CheckedRun other) {
     return (isViolated(messages) && isViolated(other.messages))

@@ -2,6 +2,7 @@ package dev.lockstep.testbed;
 
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.scheduler.internal.run.Event;
 import dev.lockstep.scheduler.internal.runtime.Simulation;
 import dev.lockstep.testbed.RunConductor.Recording;
 import dev.lockstep.testbed.internal.Schedule;
@@ -118,8 +119,15 @@ final class HostConductor {
 
   private void noteNoRecovery(String failure, List<String> nodes) {
     recoveryReport = RecoveryReport.ofFailure(run, failure, nodes, healNanos);
-    if (run.options.recovery == null) {
-      doubts.add(ResultCode.NO_RECOVERY.with(recoveryReport.text()));
+    // A process that was slowed down might have recovered at its true speed.
+    Optional<String> slowdown =
+        Simulation.events().reversed().stream()
+            .takeWhile(event -> event.nanos() > healNanos)
+            .filter(event -> event.kind() == Event.Kind.BUSY)
+            .findFirst()
+            .map(event -> "on " + event.host() + ", " + event.text() + "\n  ");
+    if (run.options.recovery == null || slowdown.isPresent()) {
+      doubts.add(ResultCode.NO_RECOVERY.with(slowdown.orElse("") + recoveryReport.text()));
     } else {
       recovery = Verdict.VIOLATED;
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,8 @@ final class HostRunner implements Runner, AutoCloseable {
   private final Set<String> withoutPoints = new TreeSet<>();
   private @Nullable ScheduledJvm jvm;
   private long endedProcessorMillis;
-  private boolean reusesClasses = true;
+  private boolean reusesClasses;
+  private long maxRealMillis = Long.MAX_VALUE;
 
   HostRunner(Settings.OfRun settings, HostSettings hosts, @Nullable SpecClients clients) {
     this.clients = clients;
@@ -66,6 +68,11 @@ final class HostRunner implements Runner, AutoCloseable {
   @Override
   public void reuseClasses(boolean reuses) {
     reusesClasses = reuses;
+  }
+
+  @Override
+  public void limitRuns(Duration time) {
+    maxRealMillis = time.toMillis();
   }
 
   @Override
@@ -101,8 +108,9 @@ final class HostRunner implements Runner, AutoCloseable {
       clients.beginRun(job.seed());
       jvm.answerWith(clients::answer);
     }
-    RunResult result =
-        jvm.run(Child.class, input, RunOptions.forLibrary(job.seed()).withReuse(reuse));
+    RunOptions options =
+        RunOptions.forLibrary(job.seed()).withReuse(reuse).withMaxRealMillis(maxRealMillis);
+    RunResult result = jvm.run(Child.class, input, options);
     withoutPoints.addAll(jvm.librariesWithoutPoints());
     if (Thread.interrupted()) {
       throw new InterruptedException();
@@ -139,6 +147,7 @@ final class HostRunner implements Runner, AutoCloseable {
     notes.add("disk: the model is " + hosts.diskModel + ", and it has lost " + changes);
     List<Event> exits = ofKind(result, Event.Kind.EXIT);
     summary("exits", exits).ifPresent(notes::add);
+    summary("slowdowns", ofKind(result, Event.Kind.BUSY)).ifPresent(notes::add);
     summary("uncaught exceptions", ofKind(result, Event.Kind.EXCEPTION)).ifPresent(notes::add);
     List<Diagnostic> warnings = new ArrayList<>(results.warnings());
     if (!result.doubt().isEmpty()) {

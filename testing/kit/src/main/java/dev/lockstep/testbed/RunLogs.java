@@ -38,8 +38,16 @@ final class RunLogs {
 
   /** Returns a checksum of all logs of a run. */
   static String checksum(Path run) throws IOException {
+    return checksum(run, List.of(Run.MESSAGES, Run.HISTORY, FINGERPRINT));
+  }
+
+  static String checksumWithoutSteps(Path run) throws IOException {
+    return checksum(run, FILES);
+  }
+
+  private static String checksum(Path run, List<String> files) throws IOException {
     CRC32 sum = new CRC32();
-    for (String file : List.of(Run.MESSAGES, Run.HISTORY, FINGERPRINT)) {
+    for (String file : files) {
       if (Files.exists(run.resolve(file))) {
         sum.update(Files.readAllBytes(run.resolve(file)));
       }

@@ -31,6 +31,9 @@ interface Runner {
   /** Sets whether a process on a host may take over the classes of one that has ended. */
   default void reuseClasses(boolean reuses) {}
 
+  /** Sets the real time after which a run on hosts is cut off, unless it is a {@link #replay}. */
+  default void limitRuns(Duration time) {}
+
   /** Returns the processor time of the child JVMs that have ended, if it is known. */
   default long endedProcessorMillis() {
     return 0;

@@ -407,7 +407,8 @@ public final class TestBed<S> {
 
   /**
    * Sets the time for which new runs and faults are begun; by default 30 seconds. There is always
-   * one run, and a schedule is always played to its end.
+   * one run, and a schedule is played to its end. On hosts, a run that is still going two minutes
+   * after this time is cut off, and is inconclusive.
    */
   public TestBed<S> time(Duration time) {
     this.time = Optional.of(time);

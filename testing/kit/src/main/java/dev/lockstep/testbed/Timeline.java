@@ -100,6 +100,7 @@ final class Timeline {
       case OUTPUT, NATIVE_LIBRARY -> "log";
       case FAULT -> "fault";
       case LOST_WRITE -> "lost";
+      case BUSY -> "busy";
       case CALL -> "call";
       case TRACE -> "spec";
       case NOTE -> "note";

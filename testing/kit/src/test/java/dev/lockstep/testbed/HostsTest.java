@@ -1,5 +1,7 @@
 package dev.lockstep.testbed;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -272,15 +275,85 @@ final class HostsTest {
               .run();
 
       assertThat(result.toString())
-          .contains("test: holds (2 runs", "ran differently with reused classes");
+          .contains("test: holds (2 runs", "ran differently with reused classes")
+          .doesNotContain("LinkageError");
     }
   }
 
+  @Test
+  @Tag("long")
+  void a_search_notices_the_effect_of_reused_classes_although_each_run_holds() throws Exception {
+    TestBedResult result =
+        bed(1, host -> host.start(HostsTest::syncOnlyInUsedLoader))
+            .history(Model.REGISTER)
+            .faultTime(Duration.ofSeconds(3))
+            .without("power")
+            .runs(2)
+            .run();
+
+    assertThat(result.toString())
+        .contains("test: holds (2 runs", "seed 1 ran differently with reused classes");
+  }
+
+  private static void syncOnlyInUsedLoader() throws Exception {
+    try {
+      serveOncePerLoader("no-sync");
+    } catch (LinkageError e) {
+      LineStore.main(new String[0]);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_node_that_retries_without_a_pause_is_slowed_down_and_named() throws Exception {
+    TestBed<Void> bed =
+        bed(1, host -> host.start(HostsTest::retryUntilWritable))
+            .history(Model.REGISTER)
+            .requireRecovery(Duration.ofSeconds(5));
+
+    TestBedResult healed = bed.schedule("stop n1\nfill-disk n1\nstart n1\nsleep 3000").run();
+
+    assertThat(healed.toString()).contains("test: holds", "slowdowns: ", "its thread main");
+
+    TestBedResult stuck =
+        bed.hosts("m", 1, host -> host.start(HostsTest::spinAfterRestart))
+            .schedule("stop m1\nstart m1")
+            .run();
+
+    assertThat(stuck.reasonCode()).contains("no-recovery");
+    assertThat(stuck.toString())
+        .contains("on m1, the process works without a pause", "HostsTest.spinAfterRestart");
+  }
+
+  private static void retryUntilWritable() throws IOException {
+    for (boolean isWritten = false; !isWritten; ) {
+      try {
+        Files.writeString(Path.of("probe"), "x".repeat(5000), CREATE, APPEND);
+        isWritten = true;
+      } catch (IOException e) {
+        work();
+      }
+    }
+    LineStore.main(new String[0]);
+  }
+
+  private static void spinAfterRestart() throws IOException {
+    while (!Path.of("lock").toFile().createNewFile()) {
+      work();
+    }
+    LineStore.main(new String[0]);
+  }
+
+  private static void work() {
+    AtomicInteger count = new AtomicInteger();
+    while (count.incrementAndGet() < 1000) {}
+  }
+
   /** Defines a class, which fails in a loader that has it already. */
-  private static void serveOncePerLoader() throws Exception {
+  private static void serveOncePerLoader(String... flags) throws Exception {
     MethodHandles.lookup()
         .defineClass(ClassFile.of().build(ClassDesc.of("dev.lockstep.testbed.Generated"), _ -> {}));
-    LineStore.main(new String[0]);
+    LineStore.main(flags);
   }
 
   @Test

@@ -47,7 +47,15 @@ final class Watchdog implements Runnable {
         blockedMillis = 0;
       }
     }
-    Runtime.getRuntime().halt(1);
+    try {
+      // Linux answers through a file, so a JVM that cannot open one takes its parent for dead.
+      giveUp.accept(
+          "The program has used up the JVM's file descriptors. Look for files that it does not"
+              + " close, or raise ulimit -n."
+              + StackTraces.format(carrier.getStackTrace()));
+    } finally {
+      Runtime.getRuntime().halt(1);
+    }
   }
 
   private void inspect() {

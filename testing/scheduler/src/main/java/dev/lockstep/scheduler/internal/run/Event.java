@@ -27,6 +27,8 @@ public record Event(long nanos, String host, Kind kind, String text) implements 
     NATIVE_LIBRARY,
     /** A process has asked for something that is not simulated. */
     REFUSAL,
+    /** A process works without a pause, and is slowed down. This is repeated each second. */
+    BUSY,
     /** A client has begun or ended an operation. */
     CALL,
     /** A process has written a line to its log for a spec. */

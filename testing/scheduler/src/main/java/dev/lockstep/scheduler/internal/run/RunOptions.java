@@ -38,6 +38,7 @@ public final class RunOptions implements Serializable, Cloneable {
   private long epochMillis = EPOCH_MILLIS;
   private long maxNanos = Long.MAX_VALUE;
   private long maxSteps = Long.MAX_VALUE;
+  private long maxRealMillis = Long.MAX_VALUE;
   private long @Nullable [] switches;
   private long @Nullable [] turns;
   private boolean staleReads;
@@ -155,6 +156,13 @@ public final class RunOptions implements Serializable, Cloneable {
     return copy;
   }
 
+  /** Sets the real time after which the run is cut off. */
+  public RunOptions withMaxRealMillis(long maxRealMillis) {
+    RunOptions copy = copy();
+    copy.maxRealMillis = maxRealMillis;
+    return copy;
+  }
+
   public RunOptions withMaxSteps(long maxSteps) {
     RunOptions copy = copy();
     copy.maxSteps = maxSteps;
@@ -259,6 +267,10 @@ public final class RunOptions implements Serializable, Cloneable {
     return maxNanos;
   }
 
+  public long maxRealMillis() {
+    return maxRealMillis;
+  }
+
   public long maxSteps() {
     return maxSteps;
   }
@@ -291,6 +303,7 @@ public final class RunOptions implements Serializable, Cloneable {
     out.writeLong(epochMillis);
     out.writeLong(maxNanos);
     out.writeLong(maxSteps);
+    out.writeLong(maxRealMillis);
     write(switches, out);
     write(turns, out);
     out.writeBoolean(staleReads);
@@ -316,6 +329,7 @@ public final class RunOptions implements Serializable, Cloneable {
     options.epochMillis = in.readLong();
     options.maxNanos = in.readLong();
     options.maxSteps = in.readLong();
+    options.maxRealMillis = in.readLong();
     options.switches = readLongs(in);
     options.turns = readLongs(in);
     options.staleReads = in.readBoolean();

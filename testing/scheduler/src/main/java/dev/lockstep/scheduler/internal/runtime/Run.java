@@ -54,6 +54,7 @@ final class Run {
   @Nullable Stalls stalls;
   Simulation.@Nullable StallListener stallListener;
 
+  private final long realStartNanos = System.nanoTime();
   private final long salt;
   private long fingerprint;
   private volatile @Nullable Ending ending;
@@ -115,6 +116,10 @@ final class Run {
     if (trace != null) {
       trace.builder.addSwitch(Strategy.Scripted.encode(last, next));
     }
+  }
+
+  boolean isOverdue() {
+    return (System.nanoTime() - realStartNanos) / 1_000_000 > options.maxRealMillis();
   }
 
   boolean hasEnded() {
