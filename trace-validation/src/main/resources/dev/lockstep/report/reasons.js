@@ -55,6 +55,12 @@ function showConjunct(conjunct) {
     (conjunct.causes || []).map(showConjunct));
 }
 
+/** Returns the lines of the spec that define the action of a row, if they are known. */
+function showSource(run, index) {
+  const place = run.placeOfRow?.[index];
+  return place ? h("details", { class: "source", open: "" }, h("summary", {}, "The action, at " + place), h("pre", {}, run.sources[place].join("\n"))) : null;
+}
+
 function showDifferences(differences, source) {
   return h("table", { class: "differences" },
     h("caption", { class: "unseen" }, "Where " + source + " and spec differ"),

@@ -188,6 +188,7 @@ class StatePanel {
       row.k === COMMENT ? h("p", {}, this.words.call(index)) : null,
       this.facts(index, row),
       this.run.marks ? showMarks(this.run, index) : stopped ? showStop(this.run.stop, this.isLog) : null,
+      showSource(this.run, index),
       this.view ? this.cards(index, row) : null,
       this.exchanges(index),
       this.view ? this.state(index, row) : null);

@@ -277,7 +277,7 @@ class ArchitectureTest {
     "proofterms,  syntax loading",
     "programs,    loading",
     "reads,       syntax scoping interpreted checking",
-    "explanation, syntax interpreted reads",
+    "explanation, syntax interpreted reads checking",
     "names,       syntax loading interpreted reads explanation",
     "coverage,    syntax scoping interpreted",
     "symmetry,    loading interpreted",

@@ -17,6 +17,7 @@ function decodePosition(json, values = new Values(json)) {
     })),
     refused: json.refused.map(decodeCall),
     violated: json.violated,
+    reasons: json.reasons,
     plan: { urgent: ids(urgent), background: ids(background), requests: ids(requests), facts: facts.parts },
   };
 }

@@ -1,6 +1,6 @@
 package dev.lockstep.logcheck.internal;
 
-import static dev.lockstep.report.internal.ConjunctJson.isWorded;
+import static dev.lockstep.validation.internal.reason.Reason.isWorded;
 
 import dev.lockstep.causality.Order;
 import dev.lockstep.common.internal.result.Assessment;
@@ -274,7 +274,10 @@ public final class ValidationText {
         values.differences().forEach(this::print);
       }
       case Reason.InitialStateImpossible initial -> initial.differences().forEach(this::print);
-      case Reason.InvariantBroken ignored -> {}
+      case Reason.InvariantBroken broken ->
+          broken
+              .falsePart()
+              .ifPresent(part -> FalseConjuncts.lines(part, this::heading, "    ").forEach(lines));
       case Reason.OrderImpossible order -> order.blocked().forEach(this::print);
     }
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.diagram.internal.ShortName;
+import dev.lockstep.tlc.internal.output.ConjunctJson;
 import dev.lockstep.tlc.internal.spec.Conjunct;
 import java.util.List;
 import java.util.Locale;

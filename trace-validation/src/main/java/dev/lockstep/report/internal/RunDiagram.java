@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -55,6 +56,8 @@ public final class RunDiagram {
   private final SortedMap<String, TlaValue> start;
   private SortedMap<String, TlaValue> state;
   private long number;
+  private final Map<Integer, String> placeOfRow = new TreeMap<>();
+  private final Map<String, List<String>> sources = new TreeMap<>();
 
   /**
    * Begins a diagram.
@@ -116,6 +119,12 @@ public final class RunDiagram {
     add(COMMENT, text, Optional.empty(), "");
   }
 
+  /** Gives the latest row the place of its action in the spec, and the lines there. */
+  public void source(String place, Supplier<List<String>> lines) {
+    placeOfRow.put(rows.size() - 1, place);
+    sources.computeIfAbsent(place, _ -> lines.get());
+  }
+
   /** Marks the latest row. The page opens at the mistake, or else at the first mark. */
   public void mark(Mark mark) {
     rows.getLast().marks().add(mark);
@@ -144,6 +153,8 @@ public final class RunDiagram {
       write(json, row, lanes);
     }
     json.writeEndArray();
+    json.writeObjectField("placeOfRow", placeOfRow);
+    json.writeObjectField("sources", sources);
     json.writeArrayFieldStart("marks");
     for (int index = 0; index < rows.size(); index++) {
       for (Mark mark : rows.get(index).marks()) {

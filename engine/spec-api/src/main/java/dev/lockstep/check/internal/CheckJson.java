@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.text.TextFormats;
+import dev.lockstep.tlc.internal.explanation.Explanation;
+import dev.lockstep.tlc.internal.output.ConjunctJson;
 import dev.lockstep.tlc.internal.output.ValueJson;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.settings.SymmetryReport;
@@ -16,14 +18,6 @@ import java.util.List;
 final class CheckJson {
 
   private CheckJson() {}
-
-  /**
-   * Adds the checker's result: {@code property}, {@code kind}, the counts and the counterexample.
-   */
-  static void add(ObjectNode document, Conclusion result) {
-    addResult(document, result);
-    addTrace(document, result);
-  }
 
   /** Adds the details of a model that cannot be evaluated. */
   static void add(ObjectNode document, CheckException failure) {
@@ -57,7 +51,7 @@ final class CheckJson {
    * Adds the comparison with the pinned result: {@code expected}, {@code actual} and {@code
    * differences}.
    */
-  static void add(ObjectNode document, PinnedComparison check, boolean withTrace) {
+  static void add(ObjectNode document, PinnedComparison check) {
     Model model = check.model();
     document.put("model", model.name());
     document.put("asExpected", check.differences().isEmpty());
@@ -70,9 +64,6 @@ final class CheckJson {
     actual.put("verdict", TextFormats.word(check.result().verdict()));
     addResult(actual, check.result());
     check.differences().forEach(document.putArray("differences")::add);
-    if (withTrace) {
-      addTrace(document, check.result());
-    }
   }
 
   static void addEngine(ObjectNode document, Conclusion found) {
@@ -101,12 +92,30 @@ final class CheckJson {
     addRemarks(document, Diagnostic.texts(result.warnings()), result.details().printed());
   }
 
-  private static void addTrace(ObjectNode document, Conclusion result) {
+  static void addTrace(ObjectNode document, Conclusion result, Explanation reasons) {
     if (result.trace().isEmpty()) {
       return;
     }
     ObjectNode counterexample = document.putObject("counterexample");
-    ValueJson.addSteps(counterexample.putArray("steps"), result.trace());
+    ArrayNode steps = counterexample.putArray("steps");
+    ValueJson.addSteps(steps, reasons.steps());
+    for (var at : reasons.sources().entrySet()) {
+      var step = (ObjectNode) steps.get(at.getKey());
+      step.put("module", at.getValue().module()).put("line", at.getValue().line());
+    }
+    if (steps.size() > result.trace().size()) {
+      counterexample.set("lastStep", steps.remove(steps.size() - 1));
+    }
+    ArrayNode findings = counterexample.putArray("explanation");
+    for (Explanation.Finding one : reasons.findings()) {
+      ArrayNode conjuncts =
+          findings
+              .addObject()
+              .put("kind", one.kind())
+              .put("text", one.text())
+              .putArray("conjuncts");
+      one.conjuncts().forEach(each -> conjuncts.add(ConjunctJson.of(each, Object::toString)));
+    }
     result.loopsBackTo().ifPresent(index -> counterexample.put("loopsBackToStep", index + 1));
   }
 

@@ -9,13 +9,16 @@ import dev.lockstep.common.internal.text.TextFormats;
 import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.diagram.internal.StepNames;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.explanation.Explanation;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.SymmetryReport;
 import dev.lockstep.tlc.internal.spec.Search;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The result of checking one model. Instances are immutable and thread-safe.
@@ -27,6 +30,7 @@ import java.util.function.Function;
  * @param symmetry a symmetry that the configuration does not declare, if the check has looked for
  *     one
  * @param directoryNames gives the name under which the user knows a directory of checkpoints
+ * @param reasons explains the counterexample. The first call loads the spec again
  */
 public record CheckResult(
     CheckSubject subject,
@@ -34,7 +38,8 @@ public record CheckResult(
     Conclusion found,
     Optional<PinnedComparison> comparison,
     Optional<SymmetryReport> symmetry,
-    Function<Path, String> directoryNames)
+    Function<Path, String> directoryNames,
+    Supplier<Explanation> reasons)
     implements Result {
 
   /** Returns the result of a search, which may be a provisional one. */
@@ -43,10 +48,12 @@ public record CheckResult(
       CheckRequest request,
       Conclusion search,
       Optional<SymmetryReport> symmetry) {
+    var reasons = new LazyExplanation(subject.source(), search, new AtomicReference<>());
     Assessment own = search.assessment();
     Optional<Model> pinned = subject.pinnedFor(request.search());
     if (pinned.isEmpty()) {
-      return new CheckResult(subject, own, search, Optional.empty(), symmetry, request::nameOf);
+      return new CheckResult(
+          subject, own, search, Optional.empty(), symmetry, request::nameOf, reasons);
     }
     // The counts at a counterexample depend on the order of the search.
     boolean isReproducible =
@@ -63,7 +70,8 @@ public record CheckResult(
         found,
         Optional.of(new PinnedComparison(check.model(), found, check.differences())),
         symmetry,
-        request::nameOf);
+        request::nameOf,
+        reasons);
   }
 
   /** Returns the final verdict. */
@@ -88,7 +96,7 @@ public record CheckResult(
     CheckText text = new CheckText(output, StepNames.of(subject.source()));
     if (comparison.isEmpty()) {
       printSummary(subject.title(), output);
-      text.show(found, assessment.taggedWarnings(), subject);
+      text.show(found, assessment.taggedWarnings(), subject, reasons.get());
       text.showDeadlockHint(found);
     } else {
       PinnedComparison check = comparison.get();
@@ -97,7 +105,7 @@ public record CheckResult(
       output.line("  " + text.verdict(found) + assessment.reasonTag());
       output.line("  " + text.comparisonLine(check));
       check.differences().forEach(difference -> output.line("  " + output.style().bad(difference)));
-      text.show(found, assessment.taggedWarnings(), subject);
+      text.show(found, assessment.taggedWarnings(), subject, reasons.get());
     }
     new SearchReport(found, directoryNames).show(output);
   }
@@ -120,12 +128,13 @@ public record CheckResult(
                 json.put("protocol", entry.files().protocol().name())
                     .put("model", entry.model().name()));
     if (comparison.isPresent()) {
-      CheckJson.add(json, comparison.get(), /* withTrace= */ true);
+      CheckJson.add(json, comparison.get());
       assessment.addCodesTo((ObjectNode) json.get("actual"));
     } else {
-      CheckJson.add(json, found);
+      CheckJson.addResult(json, found);
       assessment.addCodesTo(json);
     }
+    CheckJson.addTrace(json, found, reasons.get());
     CheckJson.addEngine(json, found);
     new SearchReport(found, directoryNames).addTo(json);
     symmetry.ifPresent(report -> CheckJson.addSymmetry(json, report));

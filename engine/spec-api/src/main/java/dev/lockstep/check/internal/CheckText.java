@@ -9,19 +9,25 @@ import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.diagram.internal.SequenceDiagram;
 import dev.lockstep.diagram.internal.StepNames;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.explanation.Explanation;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.result.Tally.Simulated;
 import dev.lockstep.tlc.internal.spec.CheckException;
 import dev.lockstep.tlc.internal.spec.Printed;
 import dev.lockstep.tlc.internal.spec.TraceStep;
 import dev.lockstep.tlc.internal.spec.Violation;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** Formats the results of {@code check} as text. */
 final class CheckText {
+
+  private static final int MAX_SOURCE_LINES = 40;
 
   private final TextOutput output;
   private final StepNames names;
@@ -111,10 +117,21 @@ final class CheckText {
    * Prints the details of a verdict: the warnings, the values that the spec printed, and the
    * counterexample.
    */
-  void show(Conclusion result, List<String> warnings, CheckSubject subject) {
+  void show(Conclusion result, List<String> warnings, CheckSubject subject, Explanation run) {
     WarningPrinter.print(output, "", warnings);
     showPrintedValues(result.details().printed());
-    showRun(result.trace(), result.loopsBackTo(), subject);
+    showRun(run, subject);
+    List<String> lines = new ArrayList<>(run.findings().isEmpty() ? List.of() : List.of(""));
+    for (Explanation.Finding finding : run.findings()) {
+      lines.add(finding.text());
+      finding.conjuncts().forEach(one -> lines.addAll(FalseConjuncts.lines(one, "  ")));
+    }
+    var last = run.sources().get(run.steps().size() - 1);
+    if (last != null && run.loopsBackTo().isEmpty()) {
+      lines.addAll(List.of("", "The action of the last step is at " + last + "."));
+      lines.addAll(last.listing(subject.source()).stream().limit(MAX_SOURCE_LINES).toList());
+    }
+    lines.forEach(line -> output.line(WarningPrinter.escaped(line)));
   }
 
   /** Prints the run to the state in which the model cannot be evaluated. */
@@ -127,7 +144,7 @@ final class CheckText {
                 failure.run().isEmpty() ? "" : " after step " + failure.run().size()));
     WarningPrinter.print(output, "", failure.warnings());
     showPrintedValues(failure.printed());
-    showRun(failure.run(), OptionalInt.empty(), subject);
+    showRun(Explanation.none(failure.run(), OptionalInt.empty()), subject);
     if (!failure.evaluating().isEmpty()) {
       output.line("");
       output.line("it was evaluating, from the outermost expression to the innermost:");
@@ -149,18 +166,19 @@ final class CheckText {
     }
   }
 
-  private void showRun(List<TraceStep> steps, OptionalInt loopsBackTo, CheckSubject subject) {
+  private void showRun(Explanation run, CheckSubject subject) {
+    List<TraceStep> steps = run.steps();
+    OptionalInt loopsBackTo = run.loopsBackTo();
     if (steps.isEmpty()) {
       return;
     }
     int width = output.columns();
     output.line("");
-    if (steps.stream().anyMatch(step -> !step.alias().isEmpty())) {
-      ChangeTable.lines(aliased(steps), loopsBackTo, width, names).forEach(output::line);
-      return;
-    }
-    ChangeTable.lines(steps, loopsBackTo, width, names).forEach(output::line);
-    if (steps.size() == 1) {
+    Map<Integer, String> failed =
+        loopsBackTo.isEmpty() ? Map.of(run.states(), "(fails an assertion)") : Map.of();
+    ChangeTable.lines(aliased(steps), loopsBackTo, width, names, failed, run.sources())
+        .forEach(output::line);
+    if (steps.size() == 1 || steps.stream().anyMatch(step -> !step.alias().isEmpty())) {
       return;
     }
     Roles roles = Roles.of(subject.diagram(), subject.source(), steps.getFirst().state());

@@ -101,7 +101,7 @@ public record ProtocolCheckResult(Protocol protocol, List<CheckResult> models) i
     json.put("protocol", protocol.name());
     for (CheckResult model : models) {
       ObjectNode entry = json.withArray("models").addObject();
-      CheckJson.add(entry, model.comparison().orElseThrow(), /* withTrace= */ false);
+      CheckJson.add(entry, model.comparison().orElseThrow());
       model.assessment().addCodesTo((ObjectNode) entry.get("actual"));
       CheckJson.addEngine(entry, model.found());
     }

@@ -5,8 +5,8 @@ import dev.lockstep.tlc.internal.spec.TraceStep;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -17,16 +17,11 @@ public final class ChangeTable {
   private static final int GAP = 2;
   private static final int MAX_ACTION_WIDTH = 32;
   private static final int MIN_CHANGE_WIDTH = 24;
+  private static final int PLACE_COLUMN = 40;
 
   private ChangeTable() {}
 
-  /**
-   * Returns the table as lines without line terminators. The first row shows the whole initial
-   * state.
-   *
-   * @param loopsBackTo the index of the step that follows the last one, if the run is infinite
-   * @param width the width of the table in characters; longer text is wrapped
-   */
+  /** Returns the table of a run whose spec is not known. */
   public static List<String> lines(List<TraceStep> steps, OptionalInt loopsBackTo, int width) {
     return lines(steps, loopsBackTo, width, StepNames.WITHOUT_SPEC);
   }
@@ -41,7 +36,7 @@ public final class ChangeTable {
    */
   public static List<String> lines(
       List<TraceStep> steps, OptionalInt loopsBackTo, int width, StepNames naming) {
-    return lines(steps, loopsBackTo, width, naming, Set.of());
+    return lines(steps, loopsBackTo, width, naming, Map.of(), Map.of());
   }
 
   /**
@@ -51,14 +46,16 @@ public final class ChangeTable {
    * @param loopsBackTo the index of the step that follows the last one, if the run is infinite
    * @param width the width of the table in characters; longer text is wrapped
    * @param naming shortens the names of steps that do not fit
-   * @param refused the indexes of the refused steps
+   * @param refused the text that each refused step has instead of changes, by its index
+   * @param places the place of each step's action in the spec, by the index of the step
    */
   public static List<String> lines(
       List<TraceStep> steps,
       OptionalInt loopsBackTo,
       int width,
       StepNames naming,
-      Set<Integer> refused) {
+      Map<Integer, String> refused,
+      Map<Integer, ?> places) {
     int numberWidth = Math.max("step".length(), Integer.toString(steps.size()).length());
     int widest = Math.min(MAX_ACTION_WIDTH, width / 3);
     List<String> names = names(steps, width - numberWidth - GAP, naming);
@@ -74,10 +71,12 @@ public final class ChangeTable {
     lines.add(row("step", numberWidth, "action", actionWidth, "what changed"));
     for (int i = 0; i < steps.size(); i++) {
       TraceStep step = steps.get(i);
+      String place = places.containsKey(i) ? " ".repeat(GAP) + places.get(i) : "";
+      int firstWidth = Math.max(MIN_CHANGE_WIDTH, availableWidth - place.length());
       List<String> changes = new ArrayList<>();
       for (String change :
           i == 0 ? formatState(step) : Changes.between(steps.get(i - 1).state(), step.state())) {
-        changes.addAll(LineWrapper.wrap(change, availableWidth));
+        changes.addAll(LineWrapper.wrap(change, changes.isEmpty() ? firstWidth : availableWidth));
       }
       String number = Integer.toString(i + 1);
       String name = names.get(i);
@@ -89,15 +88,10 @@ public final class ChangeTable {
         number = "";
         name = "";
       }
-      lines.add(
-          row(
-              number,
-              numberWidth,
-              name,
-              actionWidth,
-              refused.contains(i)
-                  ? "(refused)"
-                  : changes.isEmpty() ? "(nothing)" : changes.getFirst()));
+      String first = refused.getOrDefault(i, changes.isEmpty() ? "(nothing)" : changes.getFirst());
+      int gap = place.isEmpty() ? 0 : Math.min(firstWidth, PLACE_COLUMN) - first.length();
+      first += " ".repeat(Math.max(0, gap)) + place;
+      lines.add(row(number, numberWidth, name, actionWidth, first));
       changes.stream().skip(1).forEach(change -> lines.add(" ".repeat(indent) + change));
     }
     if (loopsBackTo.isPresent()) {

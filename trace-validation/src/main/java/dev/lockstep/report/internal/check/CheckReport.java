@@ -33,7 +33,8 @@ public final class CheckReport {
   /** Returns the part of a page that shows one model under a title. */
   public static ShownRun of(String title, CheckResult result) throws IOException {
     CheckedModel model = CheckedModel.numberedFromOne(title, result.subject());
-    return withDetails(model.show(result.found(), result.assessment().taggedWarnings()), result);
+    List<String> warnings = result.assessment().taggedWarnings();
+    return withDetails(model.show(result.found(), warnings, result.reasons().get()), result);
   }
 
   /** Returns the content of the page for a check that has ended with the given error message. */
@@ -60,7 +61,7 @@ public final class CheckReport {
       ShownRun shown =
           isOmitted
               ? numbered.verdict(check.result(), warnings)
-              : numbered.show(check.result(), warnings);
+              : numbered.show(check.result(), warnings, result.reasons().get());
       String summary =
           switch (check.verdict()) {
             case HOLDS -> "As expected. ";

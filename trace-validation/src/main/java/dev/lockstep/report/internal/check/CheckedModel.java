@@ -17,6 +17,7 @@ import dev.lockstep.report.internal.twin.TwinPair;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.Verdict;
+import dev.lockstep.tlc.internal.explanation.Explanation;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.spec.CheckException;
 import dev.lockstep.tlc.internal.spec.TraceStep;
@@ -76,6 +77,10 @@ public final class CheckedModel {
 
   /** Returns the verdict of a check with its counterexample. */
   public ShownRun show(Conclusion result, List<String> warnings) throws IOException {
+    return show(result, warnings, Explanation.none(result.trace(), result.loopsBackTo()));
+  }
+
+  ShownRun show(Conclusion result, List<String> warnings, Explanation reasons) throws IOException {
     ShownRun shown = verdict(result, warnings);
     if (result.trace().isEmpty() || result.violation().isEmpty()) {
       return shown.text(sentence(result));
@@ -109,14 +114,14 @@ public final class CheckedModel {
         isReached(result)
             ? new Mark(Mark.Kind.REACHED, "reached", sentence(result))
             : new Mark(Mark.Kind.VIOLATION, headline(result.violation().get()), sentence(result));
+    reasons.findings().forEach(one -> one.conjuncts().forEach(end.text(one.text())::guard));
     if (entry.isPresent()) {
       new Definitions(source).text(result.violation().get().property()).ifPresent(end::listing);
     }
     return draw(
         shown,
         layout.orElseGet(() -> SpecLayout.of(source, diagram(), start)),
-        result.trace(),
-        result.loopsBackTo(),
+        reasons,
         mistake,
         end);
   }
@@ -142,16 +147,14 @@ public final class CheckedModel {
                   .collect(Collectors.joining("\n")));
     }
     SpecLayout layout = SpecLayout.of(source, diagram(), failure.run().getFirst().state());
-    return draw(shown, layout, failure.run(), OptionalInt.empty(), Optional.empty(), end);
+    Explanation run = Explanation.none(failure.run(), OptionalInt.empty());
+    return draw(shown, layout, run, Optional.empty(), end);
   }
 
   private ShownRun draw(
-      ShownRun shown,
-      SpecLayout layout,
-      List<TraceStep> trace,
-      OptionalInt loop,
-      Optional<Mistake> mistake,
-      Mark end) {
+      ShownRun shown, SpecLayout layout, Explanation reasons, Optional<Mistake> mistake, Mark end) {
+    List<TraceStep> trace = reasons.steps();
+    OptionalInt loop = reasons.loopsBackTo();
     int last = trace.size() - 1;
     int first = Math.max(0, last - RunsPage.MAX_STEPS);
     if (first > 0) {
@@ -160,8 +163,13 @@ public final class CheckedModel {
     String start = first == 0 ? "initial state" : stateAt(first);
     RunDiagram run = new RunDiagram(layout, start, firstNumber + first, trace.get(first).state());
     for (int index = first; index <= last; index++) {
-      if (index > first) {
+      if (index == reasons.states() && loop.isEmpty()) {
+        run.blocked(trace.get(index).action().orElseThrow());
+      } else if (index > first) {
         run.step(trace.get(index).action(), trace.get(index).state());
+      }
+      if (reasons.sources().get(index) instanceof Explanation.ActionSource action) {
+        run.source(action.toString(), () -> action.listing(source));
       }
       int here = index;
       Optional<Mistake> found = mistake.filter(each -> each.index() == here);
@@ -179,8 +187,8 @@ public final class CheckedModel {
     }
     if (loop.orElse(last) < last) {
       run.comment(
-          "The next step leads back to %s, and the loop repeats for ever."
-              .formatted(stateAt(loop.getAsInt())));
+          "%s step leads back to %s, and the loop repeats for ever."
+              .formatted(last == reasons.states() ? "This" : "The next", stateAt(loop.getAsInt())));
       mistake.filter(each -> each.index() > last).ifPresent(each -> run.mark(each.mark()));
     }
     return shown.warnings(layout.warnings()).diagram(run);

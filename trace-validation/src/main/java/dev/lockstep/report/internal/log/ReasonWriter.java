@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.diagram.internal.ParameterNames;
 import dev.lockstep.observation.internal.Difference;
-import dev.lockstep.report.internal.ConjunctJson;
+import dev.lockstep.tlc.internal.output.ConjunctJson;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.trace.internal.Steps;
 import dev.lockstep.validation.internal.reason.Reason;
@@ -71,7 +71,10 @@ public final class ReasonWriter {
       }
       case Reason.InitialStateImpossible initial ->
           node.set("differences", differences(initial.differences()));
-      case Reason.InvariantBroken broken -> node.put("invariant", broken.invariant());
+      case Reason.InvariantBroken broken -> {
+        ArrayNode conjuncts = node.put("invariant", broken.invariant()).putArray("conjuncts");
+        broken.falsePart().ifPresent(part -> conjuncts.add(ConjunctJson.of(part, valueFormatter)));
+      }
       case Reason.OrderImpossible order -> {
         ArrayNode blocked = node.putArray("blocked");
         order

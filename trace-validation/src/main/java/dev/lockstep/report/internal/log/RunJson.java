@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.evidence.internal.Causes;
 import dev.lockstep.report.internal.CauseJson;
-import dev.lockstep.report.internal.ConjunctJson;
 import dev.lockstep.report.internal.PageJson;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.trace.internal.Change;
@@ -12,6 +11,7 @@ import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.Place;
 import dev.lockstep.trace.internal.TraceEvent;
 import dev.lockstep.validation.internal.reason.Advice;
+import dev.lockstep.validation.internal.reason.Reason;
 import dev.lockstep.validation.internal.reason.Stop;
 import dev.lockstep.validation.internal.run.ValidatedRun;
 import java.io.IOException;
@@ -162,7 +162,7 @@ final class RunJson {
     json.writeStringField("kind", stop.reason().kind().toLowerCase(Locale.ROOT));
     json.writeNumberField("number", stop.number());
     json.writeNumberField("line", stop.event().line());
-    json.writeBooleanField("worded", ConjunctJson.isWorded(stop.reason()));
+    json.writeBooleanField("worded", Reason.isWorded(stop.reason()));
     json.writeFieldName("reason");
     ReasonWriter reasons =
         new ReasonWriter(

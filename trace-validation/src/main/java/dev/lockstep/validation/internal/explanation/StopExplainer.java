@@ -13,6 +13,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.explanation.GuardReason;
+import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.sessions.Requirements;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.ActionExplanation;
@@ -58,6 +59,7 @@ public final class StopExplainer {
    */
   private static final Duration ALLOWED_STEPS_TIMEOUT = Duration.ofSeconds(5);
 
+  private final Spec spec;
   private final Search search;
   private final RepresentationCheck representations;
   private final EventDiagnoser diagnosis;
@@ -73,6 +75,7 @@ public final class StopExplainer {
       Search search,
       Duration budget,
       EventLineIndex lines) {
+    this.spec = spec;
     this.search = search;
     this.representations = representations;
     this.diagnosis = new EventDiagnoser(SpecWithLatitude.crossChecked(spec), observations, lines);
@@ -378,7 +381,10 @@ public final class StopExplainer {
         new Reason.InvariantBroken(
             broken.number() == 0 ? Optional.empty() : Optional.of(event.steps().toString()),
             isProperty,
-            broken.invariant()),
+            broken.invariant(),
+            spec instanceof InspectableSpec known
+                ? known.explainer().falsePart(broken.invariant(), List.of(broken.state()))
+                : Optional.empty()),
         Optional.of(broken.state()),
         Optional.of(last),
         List.of(),

@@ -171,14 +171,23 @@ public sealed interface Reason {
     }
   }
 
+  /** Returns whether the spec explains a rejection in words, which replace its guard and state. */
+  static boolean isWorded(Reason reason) {
+    return reason instanceof NotEnabled step
+        && !step.conjuncts().isEmpty()
+        && GuardReason.of(step.conjuncts().getFirst().conjunct()).isPresent();
+  }
+
   /**
    * Every behaviour that agrees with the log violates an invariant or a safety property.
    *
    * @param call the action as logged, or empty if the initial state is at fault
    * @param isProperty whether a safety property is violated, and not an invariant
    * @param invariant the name of the invariant or property in the configuration
+   * @param falsePart its false conjunct, if the last state alone shows one
    */
-  record InvariantBroken(Optional<String> call, boolean isProperty, String invariant)
+  record InvariantBroken(
+      Optional<String> call, boolean isProperty, String invariant, Optional<Conjunct> falsePart)
       implements Reason {
 
     @Override

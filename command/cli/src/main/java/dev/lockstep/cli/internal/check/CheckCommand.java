@@ -375,13 +375,15 @@ public final class CheckCommand implements Callable<Integer> {
             : subject.entry().get().model().name();
     CheckResult result = search(name, subject);
     verdicts.add(name, result);
+    output.phases().recordVerdict(result.verdict());
+    Runnable announce = page.save(subject.title(), () -> CheckReport.of(result), output);
     ObjectNode document = print(result);
     if (!output.isJson()) {
       symmetry.showSuggestion(result, output);
     }
     output.phases().begin(PhaseTracker.REPORTING);
     outputFiles.write(subject.source(), request, result.found(), output, document);
-    page.write(subject.title(), () -> CheckReport.of(result), output);
+    announce.run();
     return result.verdict().exitCode();
   }
 
@@ -416,12 +418,14 @@ public final class CheckCommand implements Callable<Integer> {
           : ModelChecks.run(subject, own);
     } catch (CheckException e) {
       FailedCheck failed = new FailedCheck(name, subject, e);
+      Runnable announce =
+          page.save(name, () -> CheckReport.of(failed, InputException.of(e).text()), output);
       if (output.isJson()) {
         printJson(output.document(), failed.toJson());
       } else {
         failed.print(output);
       }
-      page.write(name, () -> CheckReport.of(failed, InputException.of(e).text()), output);
+      announce.run();
       throw e;
     } finally {
       output.phases().begin(PhaseTracker.REPORTING);
@@ -487,9 +491,10 @@ public final class CheckCommand implements Callable<Integer> {
               finished.add(checked);
               verdicts.add(checked.comparison().orElseThrow().model().name(), checked);
             });
+    String title = files.protocol().name() + ": " + result.total();
+    Runnable announce = page.save(title, () -> CheckReport.of(result), output);
     print(result);
-    page.write(
-        files.protocol().name() + ": " + result.total(), () -> CheckReport.of(result), output);
+    announce.run();
     return result.assessment().verdict().exitCode();
   }
 

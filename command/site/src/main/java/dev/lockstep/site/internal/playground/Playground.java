@@ -23,6 +23,8 @@ import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
+import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.spec.Configuration;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.value.TlaValue;
@@ -331,6 +333,10 @@ public final class Playground implements AutoCloseable {
     ArrayNode refused = json.putArray("refused");
     choices.refused().forEach(refusal -> refused.add(refusal.json(values)));
     violated.forEach(json.putArray("violated")::add);
+    for (String name : settings.mode() == Mode.USERS_SPEC ? violated : Set.<String>of()) {
+      var part = ((InspectableSpec) spec).explainer().falsePart(name, List.of(state));
+      part.ifPresent(one -> FalseConjuncts.lines(one, "").forEach(json.withArray("reasons")::add));
+    }
     json.put("plan", values.indexOf(rules().plan(spec, state, choices.possible()).value()));
     return Json.withValues(json, values);
   }

@@ -604,7 +604,7 @@ class Player {
         wrong ? `The real protocol cannot make this run, because it forbids step ${wrong}. ` : "This run depends on what was changed for the exercise. ",
         wrong && wrong < at ? this.jumpButton(wrong) : wrong ? null : this.compareButton());
     } else if (names) {
-      add("bad", h("strong", {}, `This run violates ${names}.`));
+      add("bad", h("strong", {}, `This run violates ${names}.`), position.reasons ? h("pre", {}, position.reasons.join("\n")) : null);
     }
     if (position.problem) {
       tone = "bad";

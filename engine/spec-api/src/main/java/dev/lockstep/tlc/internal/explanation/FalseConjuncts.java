@@ -5,6 +5,7 @@ import static dev.lockstep.tlc.internal.MessageText.truncate;
 import dev.lockstep.tlc.internal.spec.ActionExplanation;
 import dev.lockstep.tlc.internal.spec.Conjunct;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public final class FalseConjuncts {
       Comparator.comparingInt(Conjunct::held).reversed().thenComparingLong(Conjunct::distance);
 
   private static final int MAX_OTHERS = 5;
+  private static final int MAX_NAMES = 4;
   private static final int MAX_LENGTH = 300;
 
   private FalseConjuncts() {}
@@ -50,19 +52,7 @@ public final class FalseConjuncts {
         .skip(1)
         .limit(MAX_OTHERS)
         .forEach(other -> notes.add("false in another alternative: " + other));
-    return Optional.of(
-        new Conjunct(
-            nearest.module(),
-            nearest.line(),
-            nearest.column(),
-            nearest.text(),
-            false,
-            nearest.values(),
-            notes,
-            nearest.summary(),
-            nearest.held(),
-            nearest.distance(),
-            nearest.causes()));
+    return Optional.of(nearest.with(nearest.values(), notes));
   }
 
   /**
@@ -97,20 +87,39 @@ public final class FalseConjuncts {
           .forEach((name, value) -> lines.add(name + " = " + truncate(value, MAX_LENGTH)));
     }
     conjunct.notes().forEach(note -> lines.add(truncate(note, MAX_LENGTH)));
-    for (Conjunct cause : conjunct.causes()) {
-      lines.add("false: " + heading.apply(cause));
-      cause.notes().forEach(note -> lines.add("  " + truncate(note, MAX_LENGTH)));
-      cause
-          .values()
-          .forEach(
-              (name, value) -> {
-                if (!notesMention(cause, name + " is " + value)
-                    && !notesMention(cause, "for " + name + " = " + value)) {
-                  lines.add("  " + name + " = " + truncate(value, MAX_LENGTH));
-                }
-              });
+    conjunct.causes().forEach(cause -> lines.addAll(lines(cause, heading, "")));
+    return lines;
+  }
+
+  /** Returns the heading of a cause or of a property's false part, with the lines below it. */
+  public static List<String> lines(
+      Conjunct part, Function<Conjunct, String> heading, String indent) {
+    List<String> lines = new ArrayList<>(List.of(indent + "false: " + heading.apply(part)));
+    part.notes().forEach(note -> lines.add(indent + "  " + truncate(note, MAX_LENGTH)));
+    part.causes().forEach(cause -> lines.addAll(lines(cause, heading, indent + "  ")));
+    for (var value : part.values().entrySet()) {
+      String name = value.getKey();
+      if (part.causes().isEmpty()
+          && !notesMention(part, name + " is " + value.getValue())
+          && !notesMention(part, "for " + name + " = " + value.getValue())) {
+        lines.add(indent + "  " + name + " = " + truncate(value.getValue(), MAX_LENGTH));
+      }
     }
     return lines;
+  }
+
+  /** Returns those lines with the usual {@link #heading}. */
+  public static List<String> lines(Conjunct part, String indent) {
+    return lines(part, FalseConjuncts::heading, indent);
+  }
+
+  /** Returns the first few names, and the number of the others. */
+  public static String list(Collection<String> names) {
+    return names.stream()
+            .limit(MAX_NAMES)
+            .map(name -> truncate(name, 100))
+            .collect(Collectors.joining(", "))
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }
 
   private static boolean notesMention(Conjunct cause, String clause) {

@@ -64,18 +64,7 @@ public record GuardReason(List<TlaValue> parts, boolean unsupported) {
     values.put(
         unsupported ? UNSUPPORTED : REQUIRED,
         parts.size() == 1 ? parts.getFirst() : new TlaValue.SequenceOf(parts));
-    return new Conjunct(
-        guard.module(),
-        guard.line(),
-        guard.column(),
-        guard.text(),
-        guard.truth(),
-        Collections.unmodifiableSortedMap(values),
-        guard.notes(),
-        guard.summary(),
-        guard.held(),
-        guard.distance(),
-        guard.causes());
+    return guard.with(Collections.unmodifiableSortedMap(values), guard.notes());
   }
 
   /**

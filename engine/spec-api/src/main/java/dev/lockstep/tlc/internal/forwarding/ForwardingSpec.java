@@ -5,6 +5,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.definitions.Definitions;
+import dev.lockstep.tlc.internal.explanation.Explainer;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.Fairness;
 import dev.lockstep.tlc.internal.sessions.Guards;
@@ -145,6 +146,11 @@ public abstract class ForwardingSpec implements InspectableSpec {
   @Override
   public List<Part> branches(SpecState from, ActionCall call, SpecState to) throws SpecException {
     return ((InspectableSpec) reference).branches(from, call, to);
+  }
+
+  @Override
+  public Explainer explainer() {
+    return ((InspectableSpec) reference).explainer();
   }
 
   @Override

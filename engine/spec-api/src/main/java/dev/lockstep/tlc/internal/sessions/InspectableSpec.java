@@ -7,6 +7,7 @@ import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.definitions.Definitions;
+import dev.lockstep.tlc.internal.explanation.Explainer;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.Configuration;
@@ -69,6 +70,9 @@ public interface InspectableSpec extends Spec, ActionNames.Source {
 
   /** Returns the conditions that the configuration requires of a run. */
   Requirements requirements();
+
+  /** Returns the sources of the actions, and the reasons for violations. */
+  Explainer explainer();
 
   /** Returns the fairness conditions of the specification. */
   Fairness fairness();

@@ -48,6 +48,12 @@ public record Conjunct(
     causes = List.copyOf(causes);
   }
 
+  /** Returns this conjunct with other values and notes. */
+  public Conjunct with(SortedMap<String, TlaValue> named, List<String> remarks) {
+    return new Conjunct(
+        module, line, column, text, truth, named, remarks, summary, held, distance, causes);
+  }
+
   /** Returns the text with its location, for example {@code x > 0 (Spec.tla:7)}. */
   public String withPlace() {
     return text + "  (" + module + ".tla:" + line + ")";

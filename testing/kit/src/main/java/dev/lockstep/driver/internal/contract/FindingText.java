@@ -112,8 +112,9 @@ public final class FindingText {
         finding.run().size() == 1
             ? "How to get there: it is the initial state."
             : "How to get there" + (finding.shortest() ? ", by the shortest way:" : ":"));
+    var refused = finding.refusals().stream().collect(Collectors.toMap(i -> i, _ -> "(refused)"));
     lines.addAll(
-        ChangeTable.lines(finding.run(), OptionalInt.empty(), width, names, finding.refusals()));
+        ChangeTable.lines(finding.run(), OptionalInt.empty(), width, names, refused, Map.of()));
     Map<String, TlaValue> last = finding.run().getLast().state();
     if (finding.action().isPresent() && finding.expected().isPresent()) {
       addOutcomes(last);

@@ -7,6 +7,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.engine.internal.interpreted.OperatorUses;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.internal.result.ActionCount;
 import dev.lockstep.tlc.internal.spec.ActionFilter;
 import dev.lockstep.tlc.internal.spec.CheckException.Place;
@@ -121,7 +122,7 @@ public final class ActionCoverage {
   }
 
   private static ActionKey key(LoadedSpec spec, String label, SemanticNode formula) {
-    Location at = formula.getLocation();
+    Location at = AlgorithmMap.origin(formula.getLocation());
     return new ActionKey(
         label, new Place(spec.diagnostics().fileOf(at.source()), at.beginLine(), at.beginColumn()));
   }

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.checking;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.loading.Diagnostics;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.internal.spec.CheckException.Place;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.StandardModules;
+import tla2sany.st.Location;
 import tlc2.tool.Action;
 import tlc2.tool.FingerprintException;
 import tlc2.tool.ITool;
@@ -32,7 +34,7 @@ public final class EvaluationFailure {
   /** Matches a source position in either of TLC's two formats. */
   private static final Pattern PLACE =
       Pattern.compile(
-          "(?i)line (\\d+), col(?:umn)? (\\d+) to line \\d+, col(?:umn)? \\d+ (?:of module|in)"
+          "(?i)line (\\d+), col(?:umn)? (\\d+) to line (\\d+), col(?:umn)? (\\d+) (?:of module|in)"
               + " (\\w+)");
 
   private static final Pattern BOILERPLATE =
@@ -116,13 +118,10 @@ public final class EvaluationFailure {
     return PLACE
         .matcher(MessageText.maskStrings(output))
         .results()
-        .filter(place -> !StandardModules.isDefinedInStandardModule(place.group(3)))
-        .map(
-            place ->
-                new Place(
-                    diagnosis.fileOf(place.group(3)),
-                    Integer.parseInt(place.group(1)),
-                    Integer.parseInt(place.group(2))))
+        .filter(place -> !StandardModules.isDefinedInStandardModule(place.group(5)))
+        .map(at -> new Location(at.group(5), at.group(1), at.group(2), at.group(3), at.group(4)))
+        .map(AlgorithmMap::origin)
+        .map(at -> new Place(diagnosis.fileOf(at.source()), at.beginLine(), at.beginColumn()))
         .distinct()
         .toList();
   }

@@ -3,16 +3,24 @@ package dev.lockstep.tlc.engine.internal.checking;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
+import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.sessions.Fairness;
+import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.Tool;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.Value;
 
 /**
  * Finds the fairness conditions among the conjuncts of a specification. Conditions in any other
@@ -21,21 +29,53 @@ import tlc2.tool.impl.Tool;
 public final class FairActions {
   private static final int MAX_INSTANCES = 10_000;
 
-  private record Condition(ContextualFormula subscript, ContextualFormula action) {}
+  /** The formula {@code WF_subscript(action)} or {@code SF_subscript(action)}. */
+  public record Condition(ContextualFormula subscript, ContextualFormula action) {
+
+    /** Returns whether a step is one of the action that changes the subscript. */
+    public boolean isTaken(Tool tool, TLCState before, TLCState after) {
+      return tool.isValid(new Action(action.node(), action.context()), before, after)
+          && !tool.eval(subscript.node(), subscript.context(), before)
+              .equals(tool.eval(subscript.node(), subscript.context(), after));
+    }
+
+    /** Returns the action with the values of its arguments, or else its text. */
+    public String name(LoadedSpec spec) {
+      if (action.opcode() != 0 || !(action.node() instanceof OpApplNode call)) {
+        var bound = new TreeSet<String>();
+        for (var name : ((LevelNode) action.node()).getAllParams()) {
+          if (action.context().lookup(name) instanceof Value value
+              && !(value instanceof LazyValue)) {
+            bound.add(" for " + name.getName() + " = " + value);
+          }
+        }
+        return SourceText.of(action.node()) + String.join("", bound);
+      }
+      var arguments =
+          Stream.of(call.getArgs())
+              .map(one -> spec.next().argument(one, null, action.context(), TLCState.Empty));
+      return new ActionCall(call.getOperator().getName().toString(), arguments.toList()).toString();
+    }
+  }
 
   private final LoadedSpec spec;
   private final List<Condition> conditions = new ArrayList<>();
 
   private FairActions(LoadedSpec spec) {
     this.spec = spec;
+    for (Action conjunct : spec.tool().getTemporals()) {
+      collect(new ContextualFormula(conjunct.pred, conjunct.con));
+    }
+  }
+
+  /** Returns the conditions of a spec, once for each binding of a quantifier around them. */
+  public static List<Condition> conditions(LoadedSpec spec) {
+    return new FairActions(spec).conditions;
   }
 
   /** Returns the fairness of a spec, which TLC evaluates. */
   public static Fairness of(LoadedSpec spec) {
     FairActions found = new FairActions(spec);
-    for (Action conjunct : spec.tool().getTemporals()) {
-      found.collect(new ContextualFormula(conjunct.pred, conjunct.con));
-    }
     return new Fairness(
         found.conditions.stream().map(condition -> found.nameOf(condition.action())).toList(),
         found::takenBy);
@@ -86,17 +126,9 @@ public final class FairActions {
         tool -> {
           BitSet taken = new BitSet();
           for (int i = 0; i < conditions.size(); i++) {
-            taken.set(i, isTaken(tool, conditions.get(i), before, after));
+            taken.set(i, conditions.get(i).isTaken(tool, before, after));
           }
           return taken;
         });
-  }
-
-  private static boolean isTaken(Tool tool, Condition condition, TLCState before, TLCState after) {
-    ContextualFormula action = condition.action();
-    ContextualFormula subscript = condition.subscript();
-    return tool.isValid(new Action(action.node(), action.context()), before, after)
-        && !tool.eval(subscript.node(), subscript.context(), before)
-            .equals(tool.eval(subscript.node(), subscript.context(), after));
   }
 }

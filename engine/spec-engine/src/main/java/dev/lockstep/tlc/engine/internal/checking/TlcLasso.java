@@ -39,7 +39,7 @@ public final class TlcLasso {
    */
   private final IdentityHashMap<LiveExprNode, BitSet[]> cache = new IdentityHashMap<>();
 
-  TlcLasso(ITool tool, List<TLCState> states, int loopsBackTo) {
+  public TlcLasso(ITool tool, List<TLCState> states, int loopsBackTo) {
     this(tool, states, loopsBackTo, afterLast(tool, states, loopsBackTo));
   }
 
@@ -92,7 +92,7 @@ public final class TlcLasso {
    * Returns whether a formula holds at the given index. The result is cached, because the enclosing
    * operators ask for it repeatedly.
    */
-  private boolean holds(LiveExprNode formula, int at) {
+  public boolean holds(LiveExprNode formula, int at) {
     BitSet[] values =
         cache.computeIfAbsent(formula, unasked -> new BitSet[] {new BitSet(), new BitSet()});
     if (!values[0].get(at)) {

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.engine.internal.coverage;
 import static dev.lockstep.tlc.internal.MessageText.truncate;
 
 import dev.lockstep.tlc.engine.internal.TlcNodes;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.engine.internal.syntax.ConditionalBranch;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.engine.internal.syntax.SpecDefinitions;
@@ -72,7 +73,7 @@ final class PartList {
   }
 
   private Part newPart(Part.Kind kind, SemanticNode node) {
-    Location place = node.getLocation();
+    Location place = AlgorithmMap.origin(node.getLocation());
     return new Part(
         action,
         kind,

@@ -11,6 +11,7 @@ import dev.lockstep.tlc.engine.internal.compiled.CompiledSpec;
 import dev.lockstep.tlc.engine.internal.coverage.ActionParts;
 import dev.lockstep.tlc.engine.internal.explanation.ActionExplainer;
 import dev.lockstep.tlc.engine.internal.explanation.GuardFinder;
+import dev.lockstep.tlc.engine.internal.explanation.RunExplainer;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionBounds;
 import dev.lockstep.tlc.engine.internal.interpreted.ActionProperty;
 import dev.lockstep.tlc.engine.internal.interpreted.EvaluationLock;
@@ -29,6 +30,7 @@ import dev.lockstep.tlc.engine.internal.symmetry.SymmetryDetection;
 import dev.lockstep.tlc.engine.internal.syntax.OutlineBuilder;
 import dev.lockstep.tlc.engine.internal.syntax.SpecDefinitions;
 import dev.lockstep.tlc.internal.definitions.Definitions;
+import dev.lockstep.tlc.internal.explanation.Explainer;
 import dev.lockstep.tlc.internal.names.ActionNames;
 import dev.lockstep.tlc.internal.sessions.Fairness;
 import dev.lockstep.tlc.internal.sessions.Guards;
@@ -463,6 +465,12 @@ public sealed class SpecEngine implements Spec {
       TLCState after = super.spec.toInterpreted(to).state();
       return super.spec.walk(
           () -> "the next-state relation", () -> super.actionParts().branches(before, call, after));
+    }
+
+    @Override
+    public Explainer explainer() {
+      super.lock.checkOpen();
+      return new RunExplainer(super.spec);
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
-import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.BoundExpression;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
@@ -18,14 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.SubstInNode;
-import tlc2.tool.BuiltInOPs;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
@@ -103,7 +96,7 @@ public final class ActionExplainer {
 
     ActionAnalysis(TLCState state) {
       this.state = state;
-      this.formulas = new FormulaEvaluator(tool, values, state);
+      this.formulas = new FormulaEvaluator(tool, values, state, null);
       this.descriptions = new ConjunctDescriptions(formulas);
     }
 
@@ -120,10 +113,7 @@ public final class ActionExplainer {
       } catch (RuntimeException | StackOverflowError e) {
         // The error is reported with the conjunct that is found below.
       }
-      Conjunct unsatisfiable = firstUnsatisfiable();
-      if (unsatisfiable != null) {
-        conjuncts.add(unsatisfiable);
-      }
+      addUnsatisfiable();
       return false;
     }
 
@@ -134,11 +124,12 @@ public final class ActionExplainer {
           return false;
         }
       }
+      return !addUnsatisfiable();
+    }
+
+    private boolean addUnsatisfiable() {
       Conjunct unsatisfiable = firstUnsatisfiable();
-      if (unsatisfiable != null) {
-        conjuncts.add(unsatisfiable);
-      }
-      return unsatisfiable == null;
+      return unsatisfiable != null && conjuncts.add(unsatisfiable);
     }
 
     private boolean guardsHold(Parts parts, List<BoundExpression> after, int depth) {
@@ -148,7 +139,7 @@ public final class ActionExplainer {
       for (int index = 0; index < parts.formulas().size(); index++) {
         BoundExpression bound = all.get(index);
         List<BoundExpression> later = all.subList(index + 1, all.size());
-        Parts opened = depth < MAX_DEPTH ? expand(bound.node(), bound.context()) : null;
+        Parts opened = depth < MAX_DEPTH ? expand(bound) : null;
         if (opened == null && formulas.dependsOnNextState(bound)) {
           skipped.add(bound);
         } else if (opened == null ? !holds(bound, later) : !guardsHold(opened, later, depth + 1)) {
@@ -156,10 +147,6 @@ public final class ActionExplainer {
         }
       }
       return true;
-    }
-
-    private boolean dependsOnNextState(SemanticNode formula, Context context) {
-      return ReadScope.dependsOnNextState(tool, formula, context);
     }
 
     private boolean holds(BoundExpression guard, List<BoundExpression> later) {
@@ -224,58 +211,30 @@ public final class ActionExplainer {
     }
 
     /** Returns the conjuncts into which a formula expands, or null if it cannot be expanded. */
-    private @Nullable Parts expand(SemanticNode formula, Context context) {
-      return switch (formula) {
-        case LabelNode label -> new Parts(List.of(label.getBody()), context);
-        case LetInNode let -> new Parts(List.of(let.getBody()), context);
-        case SubstInNode instance -> {
-          Context inner = TlcNodes.substituted(tool, List.of(instance.getSubsts()), context);
-          yield new Parts(List.of(instance.getBody()), inner);
-        }
-        case OpApplNode application -> expand(application, context);
-        default -> null;
-      };
+    private @Nullable Parts expand(BoundExpression formula) {
+      Context context = formula.context();
+      BoundExpression body = formulas.expand(formula);
+      if (!(formula.node() instanceof OpApplNode call)) {
+        return body == null ? null : new Parts(List.of(body.node()), body.context());
+      } else if (TlcNodes.isConjunction(call)) {
+        return new Parts(List.of(call.getArgs()), context);
+      } else if (body != null && (formulas.dependsOnNextState(formula) || isConjunction(body))) {
+        return new Parts(List.of(body.node()), body.context());
+      } else if (TlcNodes.opcode(call) != ToolGlobals.OPCODE_ite
+          || formulas.dependsOnNextState(new BoundExpression(call.getArgs()[0], context))) {
+        return null;
+      }
+      try {
+        boolean truth = formulas.isTrue(call.getArgs()[0], context);
+        return new Parts(List.of(call.getArgs()[truth ? 1 : 2]), context);
+      } catch (RuntimeException | StackOverflowError e) {
+        return null;
+      }
     }
 
-    private @Nullable Parts expand(OpApplNode application, Context context) {
-      ExprOrOpArgNode[] arguments = application.getArgs();
-      return switch (TlcNodes.opcode(application)) {
-        case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land ->
-            new Parts(List.of(arguments), context);
-        case ToolGlobals.OPCODE_ite -> {
-          if (dependsOnNextState(arguments[0], context)) {
-            yield null;
-          }
-          try {
-            boolean truth = ((BoolValue) tool.eval(arguments[0], context, state)).val;
-            yield new Parts(List.of(arguments[truth ? 1 : 2]), context);
-          } catch (RuntimeException | StackOverflowError e) {
-            yield null;
-          }
-        }
-        case 0 -> {
-          if (tool.lookup(application.getOperator(), context, state, false)
-                  instanceof OpDefNode definition
-              && BuiltInOPs.getOpCode(definition.getName()) == 0
-              && (dependsOnNextState(application, context)
-                  || isConjunction(definition.getBody()))) {
-            yield new Parts(
-                List.of(definition.getBody()),
-                tool.getOpContext(definition, arguments, context, true));
-          }
-          yield null;
-        }
-        default -> null;
-      };
-    }
-
-    private boolean isConjunction(SemanticNode formula) {
-      return switch (formula) {
-        case LabelNode label -> isConjunction(label.getBody());
-        case LetInNode let -> isConjunction(let.getBody());
-        case SubstInNode instance -> isConjunction(instance.getBody());
-        default -> Conjunctions.flatten(formula).size() > 1;
-      };
+    private boolean isConjunction(BoundExpression formula) {
+      var body = formula.node() instanceof OpApplNode ? null : formulas.expand(formula);
+      return body == null ? Conjunctions.flatten(formula.node()).size() > 1 : isConjunction(body);
     }
   }
 

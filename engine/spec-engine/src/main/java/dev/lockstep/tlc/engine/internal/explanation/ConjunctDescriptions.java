@@ -4,6 +4,7 @@ import static dev.lockstep.tlc.engine.internal.TlcNodes.opcode;
 
 import dev.lockstep.tlc.engine.internal.explanation.CauseFinder.Cause;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.BoundExpression;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.spec.Conjunct;
 import dev.lockstep.value.TlaValue;
@@ -41,7 +42,8 @@ final class ConjunctDescriptions {
   Conjunct describe(
       BoundExpression formula, boolean truth, List<String> remarks, GuardScore progress) {
     String text = SourceText.of(formula.node());
-    return conjunct(formula, text, truth, named(formula), remarks, text, progress, List.of());
+    var values = NamedValues.all(formulas, formula);
+    return conjunct(formula, text, truth, values, remarks, text, progress, List.of());
   }
 
   /**
@@ -69,11 +71,19 @@ final class ConjunctDescriptions {
         formula,
         SourceText.of(formula.node()),
         false,
-        named(formula),
+        NamedValues.all(formulas, formula),
         remarks,
         summary(formula.node()),
         causes.getFirst().progress(),
         causes.stream().map(this::cause).toList());
+  }
+
+  /** Describes a false formula like {@link #describeFalse}, but with only the values it selects. */
+  Conjunct describeViolation(BoundExpression formula) {
+    Conjunct whole = describeFalse(formula, List.of(), GuardScore.NONE);
+    return whole.causes().isEmpty()
+        ? cause(new Cause(formula, false, List.of(), List.of(), GuardScore.NONE))
+        : whole;
   }
 
   private Conjunct cause(Cause cause) {
@@ -98,10 +108,6 @@ final class ConjunctDescriptions {
         form.replace("%s", FormulaNotes.text(formula.node())),
         cause.progress(),
         List.of());
-  }
-
-  private SortedMap<String, TlaValue> named(BoundExpression formula) {
-    return NamedValues.all(formulas, formula);
   }
 
   /**
@@ -137,7 +143,7 @@ final class ConjunctDescriptions {
       String summary,
       GuardScore progress,
       List<Conjunct> causes) {
-    Location location = formula.node().getLocation();
+    Location location = AlgorithmMap.origin(formula.node().getLocation());
     return new Conjunct(
         String.valueOf(location.source()),
         location.beginLine(),

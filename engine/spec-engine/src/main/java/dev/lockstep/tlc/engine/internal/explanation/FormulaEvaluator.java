@@ -1,9 +1,11 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
 import dev.lockstep.tlc.engine.internal.TlcInternals;
+import dev.lockstep.tlc.engine.internal.checking.FairActions;
 import dev.lockstep.tlc.engine.internal.interpreted.TlcValues;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.BoundExpression;
+import dev.lockstep.tlc.internal.spec.Read;
 import dev.lockstep.value.TlaValue;
 import java.util.List;
 import java.util.stream.Stream;
@@ -43,17 +45,25 @@ final class FormulaEvaluator {
   private final FastTool tool;
   private final TlcValues values;
   private final TLCState state;
+  private final TLCState next;
   private final ReadScope scope;
 
-  FormulaEvaluator(FastTool tool, TlcValues values, TLCState state) {
+  /** Creates an evaluator. If {@code next} is null, any next state may satisfy a formula. */
+  FormulaEvaluator(FastTool tool, TlcValues values, TLCState state, @Nullable TLCState next) {
+    this.next = next == null ? TLCState.Empty : next;
     this.tool = tool;
     this.values = values;
     this.state = state;
-    this.scope = new ReadScope(tool, values, state, TLCState.Empty);
+    this.scope = new ReadScope(tool, values, state, this.next);
   }
 
+  List<Read> reads(BoundExpression formula) {
+    return scope.trace(formula);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The empty state is a singleton.
   boolean dependsOnNextState(BoundExpression formula) {
-    return scope.dependsOnNextState(formula.node(), formula.context());
+    return next == TLCState.Empty && scope.dependsOnNextState(formula.node(), formula.context());
   }
 
   /**
@@ -66,7 +76,7 @@ final class FormulaEvaluator {
 
   /** Returns the truth value of a formula that depends only on the current state. */
   boolean isTrue(SemanticNode formula, Context context) {
-    return ((BoolValue) tool.eval(formula, context, state)).val;
+    return ((BoolValue) tool.eval(formula, context, state, next, EvalControl.Clear)).val;
   }
 
   /**
@@ -75,7 +85,7 @@ final class FormulaEvaluator {
    * @throws IllegalArgumentException if the value is too large to be enumerated
    */
   TlaValue value(SemanticNode expression, Context context) {
-    return convert(tool.eval(expression, context, state));
+    return value(expression, context, next);
   }
 
   /** Returns the value of an expression in the step to {@code next}. */
@@ -120,7 +130,7 @@ final class FormulaEvaluator {
   }
 
   IContextEnumerator bindings(OpApplNode quantifier, Context context) {
-    return tool.contexts(quantifier, context, state, TLCState.Empty, EvalControl.Clear);
+    return tool.contexts(quantifier, context, state, next, EvalControl.Clear);
   }
 
   /**
@@ -135,6 +145,16 @@ final class FormulaEvaluator {
     }
     BoundExpression first = conjuncts.getFirst();
     return tool.enabled(first.node(), rest, first.context(), state, TLCStateFun.Empty);
+  }
+
+  /** Returns whether a fair action has a step that changes its subscript. */
+  boolean isEnabled(FairActions.Condition fair) {
+    var vars = fair.subscript();
+    var rest =
+        emptyActionList()
+            .cons(vars.node(), vars.context(), CostModel.DO_NOT_RECORD, IActionItemList.CHANGED);
+    var action = fair.action();
+    return tool.enabled(action.node(), rest, action.context(), state, TLCStateFun.Empty) != null;
   }
 
   /**

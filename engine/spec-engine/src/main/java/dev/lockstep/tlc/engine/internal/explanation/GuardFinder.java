@@ -4,6 +4,8 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
+import dev.lockstep.tlc.engine.internal.syntax.ConditionalBranch;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.sessions.Guards.Attempt;
@@ -324,12 +326,8 @@ public final class GuardFinder {
       return parts.contains(NO_GUARD) ? NO_GUARD : new Any(parts);
     }
     if (TlcNodes.opcode(action) == ToolGlobals.OPCODE_ite
-        && !ReadScope.dependsOnNextState(tool, arguments[0], context)) {
-      return conditional(
-          arguments[0], part(arguments[1], context, depth), part(arguments[2], context, depth));
-    }
-    if (TlcNodes.opcode(action) == ToolGlobals.OPCODE_case) {
-      return cases(List.of(arguments), context, depth);
+        || TlcNodes.opcode(action) == ToolGlobals.OPCODE_case) {
+      return cases(ConditionalBranch.of(action), context, depth);
     }
     if (TlcNodes.opcode(action) == ToolGlobals.OPCODE_be) {
       for (ExprNode domain : action.getBdedQuantBounds()) {
@@ -344,26 +342,19 @@ public final class GuardFinder {
     return null;
   }
 
-  /** Returns the arms of a {@code CASE}, of which TLC takes the first whose condition holds. */
-  private Part cases(List<ExprOrOpArgNode> arms, Context context, int depth) {
-    if (arms.isEmpty()) {
+  /** Returns the branches of a choice, of which TLC takes the first whose condition holds. */
+  private Part cases(List<ConditionalBranch> arms, Context context, int depth) {
+    SemanticNode condition = arms.isEmpty() ? null : arms.getFirst().condition();
+    if (condition == null) {
+      return arms.isEmpty() ? NO_GUARD : part(arms.getFirst().body(), context, depth);
+    } else if (ReadScope.dependsOnNextState(tool, condition, context)) {
       return NO_GUARD;
     }
-    ExprOrOpArgNode[] arm = ((OpApplNode) arms.getFirst()).getArgs();
-    Part then = part(arm[1], context, depth);
-    boolean isOther = arm[0] == null;
-    if (isOther) {
-      return then;
-    }
-    return ReadScope.dependsOnNextState(tool, arm[0], context)
+    Part then = part(arms.getFirst().body(), context, depth);
+    Part rest = cases(arms.subList(1, arms.size()), context, depth);
+    return then.equals(NO_GUARD) && rest.equals(NO_GUARD)
         ? NO_GUARD
-        : conditional(arm[0], then, cases(arms.subList(1, arms.size()), context, depth));
-  }
-
-  private static Part conditional(SemanticNode condition, Part then, Part otherwise) {
-    return then.equals(NO_GUARD) && otherwise.equals(NO_GUARD)
-        ? NO_GUARD
-        : new If(condition, then, otherwise);
+        : new If(condition, then, rest);
   }
 
   private Part inside(
@@ -388,7 +379,7 @@ public final class GuardFinder {
     return new Guard(
         text,
         String.valueOf(formula.getLocation().source()),
-        formula.getLocation().beginLine(),
+        AlgorithmMap.origin(formula.getLocation()).beginLine(),
         replacement);
   }
 

@@ -100,6 +100,8 @@ final class NamedValues {
   private static boolean isSelection(OpApplNode expression) {
     return switch (TlcNodes.opcode(expression)) {
       case ToolGlobals.OPCODE_rs, ToolGlobals.OPCODE_fa -> true;
+      case ToolGlobals.OPCODE_prime ->
+          expression.getArgs()[0] instanceof OpApplNode inner && isSelection(inner);
       case 0 -> expression.getArgs().length == 0;
       default -> false;
     };

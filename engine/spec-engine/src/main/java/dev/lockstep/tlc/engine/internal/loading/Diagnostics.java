@@ -10,6 +10,7 @@ import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
 import dev.lockstep.tlc.engine.internal.TlcErrors;
 import dev.lockstep.tlc.engine.internal.TlcNodes;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.engine.internal.syntax.SourceText;
 import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.tlc.internal.ThreadStacks;
@@ -656,7 +657,8 @@ public final class Diagnostics {
   }
 
   /** Returns an error at the start of a location in a module. */
-  public SpecException errorAt(Location location, String message) {
+  public SpecException errorAt(Location at, String message) {
+    Location location = AlgorithmMap.origin(at);
     return new SpecException(
         fileOf(location.source()), location.beginLine(), location.beginColumn(), message, null);
   }

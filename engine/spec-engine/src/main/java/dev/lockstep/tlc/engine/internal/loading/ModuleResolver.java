@@ -6,6 +6,7 @@ import dev.lockstep.common.internal.text.TextInput;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.engine.internal.CheckSession;
 import dev.lockstep.tlc.engine.internal.TlcCompatibility;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.internal.LoadingPurpose;
 import dev.lockstep.tlc.internal.ModulePath;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
@@ -418,6 +419,7 @@ public final class ModuleResolver implements FilenameToStream, LoadingPurpose, A
       return module;
     }
     try {
+      AlgorithmMap.remove(moduleName(String.valueOf(module.getFileName())));
       String text = SpecSource.text(module);
       boolean translates = PlusCalTranslation.findUntranslated(text).isPresent();
       checkEncodingOfStrings(module.toString(), Files.readAllBytes(module));

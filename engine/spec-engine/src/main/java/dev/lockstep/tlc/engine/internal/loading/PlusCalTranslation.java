@@ -1,5 +1,8 @@
 package dev.lockstep.tlc.engine.internal.loading;
 
+import static dev.lockstep.tlc.engine.internal.loading.UnicodeText.forLexer;
+
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.internal.spec.ExtendedModules;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
@@ -8,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
+import pcal.TLAtoPCalMapping;
 import pcal.Translator;
 import pcal.ValidationCallBack;
 import pcal.Validator;
@@ -59,8 +64,13 @@ final class PlusCalTranslation {
    *
    * @param text the module with the translation, or the unchanged module if the translation failed
    * @param errors the errors in the algorithm, if any
+   * @param lines maps the lines of a module that has the same actions to those of the algorithm
    */
-  record Translation(String text, Optional<String> errors) {}
+  record Translation(String text, Optional<String> errors, Consumer<String> lines) {
+    Translation(String text, String errors) {
+      this(text, Optional.of(errors), _ -> {});
+    }
+  }
 
   private PlusCalTranslation() {}
 
@@ -93,10 +103,13 @@ final class PlusCalTranslation {
    * @param text the content of the file
    */
   static Translation translate(Path file, String text) {
-    Translation block = run(text, "-nocfg", file.toString());
-    return block.errors().isPresent()
-        ? block
-        : new Translation(joinTranslation(block.text(), linesBetween(text)), Optional.empty());
+    Translation block = run(file, text, "-nocfg", file.toString());
+    if (block.errors().isPresent()) {
+      return block;
+    }
+    String joined = joinTranslation(block.text(), linesBetween(text));
+    block.lines().accept(joined);
+    return new Translation(joined, Optional.empty(), block.lines());
   }
 
   /**
@@ -104,25 +117,30 @@ final class PlusCalTranslation {
    * earlier translator may have been told to add the missing labels.
    */
   static Translation translateAsBlock(Path file, String text) {
-    return run(text, "-nocfg", "-label", file.toString());
+    return run(file, text, "-nocfg", "-label", file.toString());
   }
 
-  private static Translation run(String text, String... arguments) {
+  private static Translation run(Path file, String text, String... arguments) {
     PrintStream out = ToolIO.out;
     PrintStream err = ToolIO.err;
     try {
       Translator translator = new Translator(text, arguments);
       if (translator.translate(new ValidationCallBack.Noop()) && translator.getErrors().isEmpty()) {
-        return new Translation(translator.getOutput(), Optional.empty());
+        String output = translator.getOutput();
+        String module = String.valueOf(file.getFileName()).replaceFirst("\\.tla$", "");
+        TLAtoPCalMapping mapping = translator.getMapping();
+        return new Translation(
+            output,
+            Optional.empty(),
+            loaded -> AlgorithmMap.put(module, forLexer(loaded), forLexer(output), mapping));
       }
       return new Translation(
           text,
-          Optional.of(
-              translator.getErrors().stream()
-                  .map(error -> error.toString().strip().replaceAll("\\s+", " "))
-                  .collect(Collectors.joining("; "))));
+          translator.getErrors().stream()
+              .map(error -> error.toString().strip().replaceAll("\\s+", " "))
+              .collect(Collectors.joining("; ")));
     } catch (RuntimeException e) {
-      return new Translation(text, Optional.of("the translator has failed with " + e));
+      return new Translation(text, "the translator has failed with " + e);
     } finally {
       ToolIO.setMode(ToolIO.SYSTEM);
       ToolIO.out = out;

@@ -69,6 +69,7 @@ final class PlusCalVersions {
     Matcher fresh = BLOCK.matcher(translated.text());
     boolean isTranslated = translated.errors().isEmpty() && fresh.find();
     if (isTranslated && normalForm(old.group(2)).equals(normalForm(fresh.group(2)))) {
+      translated.lines().accept(text);
       return asWritten;
     }
 
@@ -89,6 +90,7 @@ final class PlusCalVersions {
           "the translation of the PlusCal algorithm has been edited, and is used as it stands");
     } else if (isSameAlgorithm && actions(old).equals(actions(fresh))) {
       // Nothing has changed, so the translator was given options such as -wf or -termination.
+      translated.lines().accept(text);
       return asWritten;
     } else if (!isTranslated) {
       return choice(
@@ -100,22 +102,25 @@ final class PlusCalVersions {
               + translated.errors().orElse("it is outside the module"));
     }
     String algorithm = before + SingleLineFormatter.of(fresh.group(2)) + emptyLines + after;
-    if (isSameTranslation && !isSameAlgorithm) {
+    boolean isOutdated = isSameTranslation && !isSameAlgorithm;
+    if (isOutdated || prefersAlgorithm) {
+      translated.lines().accept(algorithm);
+    }
+    if (isOutdated) {
       return choice(
           algorithm,
           ResultCode.OUTDATED_PLUSCAL,
           file,
-          "the PlusCal algorithm has changed since its translation. The algorithm is used, and"
-              + " its steps count as the line after BEGIN TRANSLATION; translate it again");
+          "the PlusCal algorithm has changed since its translation. The algorithm is used;"
+              + " translate it again");
     }
     return prefersAlgorithm
         ? choice(
             algorithm,
             ResultCode.OUTDATED_PLUSCAL,
             file,
-            "the PlusCal algorithm and its translation differ, and nothing says which is newer."
-                + " The algorithm was checked after the translation, and its steps count as the"
-                + " line after BEGIN TRANSLATION; translate it again, or remove it")
+            "the PlusCal algorithm and its translation differ, and nothing says which is newer. The"
+                + " algorithm was checked after the translation; translate it again, or remove it")
         : choice(
             text,
             ResultCode.AMBIGUOUS_PLUSCAL,

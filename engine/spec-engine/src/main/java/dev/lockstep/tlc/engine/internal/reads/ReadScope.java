@@ -59,6 +59,12 @@ public final class ReadScope {
     return reads;
   }
 
+  /** Returns the parts of the state that determine the value of a formula. */
+  public List<Read> trace(BoundExpression formula) {
+    new ReadTracer(this).visit(formula.node(), formula.context());
+    return reads.stream().distinct().toList();
+  }
+
   /** Records every variable that occurs in {@code node} as read in full. */
   void readWhole(SemanticNode node, Context context) {
     new WholeVariableReads(tool, name -> reads.add(Read.of(name, List.of()))).visit(node, context);

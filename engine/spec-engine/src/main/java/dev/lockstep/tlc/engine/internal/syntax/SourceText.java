@@ -112,7 +112,8 @@ public final class SourceText {
 
   private void append(String token, Location location, boolean word) {
     boolean apart = location.beginLine() != line || location.beginColumn() > column + 1;
-    if (!text.isEmpty() && (apart || word || afterWord)) {
+    if (!text.isEmpty()
+        && ((apart && !AlgorithmMap.isAttached(token, location)) || word || afterWord)) {
       text.append(' ');
     }
     afterWord = word;

@@ -9,6 +9,7 @@ import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Exists;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation.Node;
 import dev.lockstep.tlc.engine.internal.interpreted.OperatorUses;
 import dev.lockstep.tlc.engine.internal.loading.UnchangedConflicts;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.engine.internal.syntax.Conjunctions;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import dev.lockstep.tlc.engine.internal.vacuity.Probe.Clause;
@@ -74,7 +75,7 @@ final class ActionGoals {
     clauses.add(new Probe.Take(route.leaf().action(), route.leaf().whole().formula()));
     List<String> own = new ArrayList<>(route.names());
     if (isUnnamedAction(route, context)) {
-      Location at = route.leaf().formula().getLocation();
+      Location at = AlgorithmMap.origin(route.leaf().formula().getLocation());
       own.addFirst(
           "the disjunct at %s.tla:%d:%d".formatted(at.source(), at.beginLine(), at.beginColumn()));
     }
@@ -92,7 +93,7 @@ final class ActionGoals {
       }
       List<String> missing = UnchangedConflicts.undetermined(spec.tool(), scopes(route), conjuncts);
       if (!missing.isEmpty() && !uses.hasAssertion(conjuncts)) {
-        Location at = route.leaf().formula().getLocation();
+        Location at = AlgorithmMap.origin(route.leaf().formula().getLocation());
         reached.add(new Goal());
         incomplete.put(
             reached.getLast(),

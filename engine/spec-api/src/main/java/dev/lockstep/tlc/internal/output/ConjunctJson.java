@@ -1,11 +1,9 @@
-package dev.lockstep.report.internal;
+package dev.lockstep.tlc.internal.output;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.tlc.internal.explanation.GuardReason;
 import dev.lockstep.tlc.internal.spec.Conjunct;
-import dev.lockstep.validation.internal.reason.Reason;
 import dev.lockstep.value.TlaValue;
 import java.util.function.Function;
 
@@ -13,13 +11,6 @@ import java.util.function.Function;
 public final class ConjunctJson {
 
   private ConjunctJson() {}
-
-  /** Returns whether the spec explains a rejection in words, which replace its guard and state. */
-  public static boolean isWorded(Reason reason) {
-    return reason instanceof Reason.NotEnabled step
-        && !step.conjuncts().isEmpty()
-        && GuardReason.of(step.conjuncts().getFirst().conjunct()).isPresent();
-  }
 
   /** Returns the JSON of a conjunct, with its values as {@code valueFormatter} writes them. */
   public static ObjectNode of(Conjunct conjunct, Function<TlaValue, String> valueFormatter) {
