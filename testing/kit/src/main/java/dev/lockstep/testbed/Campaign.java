@@ -239,7 +239,7 @@ final class Campaign {
               + ","
               + elapsed().toMillis()
               + ","
-              + (processorMillis() + runner.endedProcessorMillis())
+              + processorMillis()
               + (hasHosts ? "," + hosts.millis() + "," + run.reason().replaceAll("[,\"]", "") : "")
               + ","
               + String.join(" ", run.symptoms()).replaceAll("[,\"]", "")
@@ -251,11 +251,19 @@ final class Campaign {
     return run;
   }
 
-  /** Returns the processor time of this JVM and its living children. */
-  static long processorMillis() {
-    return Stream.concat(Stream.of(ProcessHandle.current()), ProcessHandle.current().children())
-        .mapToLong(process -> process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis())
-        .sum();
+  /** Returns the processor time of this JVM and its children. Only Linux counts the ended ones. */
+  private static long processorMillis() throws IOException {
+    long millis =
+        Stream.concat(Stream.of(ProcessHandle.current()), ProcessHandle.current().children())
+            .mapToLong(one -> one.info().totalCpuDuration().orElse(Duration.ZERO).toMillis())
+            .sum();
+    Path status = Path.of("/proc/self/stat");
+    if (Files.isReadable(status)) {
+      // The fields cutime and cstime are the 14th and 15th after the name, in ticks of 10 ms.
+      String[] fields = Files.readString(status).replaceFirst("(?s).*\\) ", "").split(" ", -1);
+      millis += 10 * (Long.parseLong(fields[13]) + Long.parseLong(fields[14]));
+    }
+    return millis;
   }
 
   /**

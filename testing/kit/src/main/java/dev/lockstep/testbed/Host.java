@@ -57,6 +57,7 @@ public final class Host implements Serializable {
   @Nullable Pattern leaderLine;
   @Nullable Pattern traceLines;
   boolean servesClients = true;
+  boolean mayBeSilent;
 
   Host(String name, List<String> peers, Path folder) {
     this.name = name;
@@ -164,6 +165,15 @@ public final class Host implements Serializable {
   /** Declares that clients send no requests to this host, as to a store behind an application. */
   public Host withoutClients() {
     servesClients = false;
+    return this;
+  }
+
+  /**
+   * Declares that this traced host may take no step of the spec in a whole search, as a standby
+   * may. Otherwise its silence counts as a missing logger, unless it has opened the recorder.
+   */
+  public Host mayBeSilent() {
+    mayBeSilent = true;
     return this;
   }
 

@@ -207,10 +207,7 @@ final class HostLogs {
           run.machine(host.name())
               .disk()
               .access(() -> needed.stream().allMatch(file -> Files.exists(file.path)));
-      // The hosts of a role have one description, so the events of one show that it is right.
-      boolean canLog =
-          own.stream().anyMatch(file -> file.hasHeader)
-              || host.peers().stream().anyMatch(nodesWithEvents::contains);
+      boolean canLog = host.mayBeSilent || own.stream().anyMatch(file -> file.hasHeader);
       if (isSilent || !hasFiles) {
         String text =
             hasTraceFile

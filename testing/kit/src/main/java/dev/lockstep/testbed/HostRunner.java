@@ -50,7 +50,6 @@ final class HostRunner implements Runner, AutoCloseable {
   private final @Nullable SpecClients clients;
   private final Set<String> withoutPoints = new TreeSet<>();
   private @Nullable ScheduledJvm jvm;
-  private long endedProcessorMillis;
   private boolean reusesClasses;
   private long maxRealMillis = Long.MAX_VALUE;
 
@@ -78,17 +77,9 @@ final class HostRunner implements Runner, AutoCloseable {
   @Override
   public Recording replay(Job job) throws IOException, InterruptedException {
     // This runner's own JVM stays warm for the shrinking.
-    HostRunner fresh = new HostRunner(settings, hosts, clients);
-    try (fresh) {
+    try (HostRunner fresh = new HostRunner(settings, hosts, clients)) {
       return fresh.perform(job, RunOptions.Reuse.NOTHING);
-    } finally {
-      endedProcessorMillis += fresh.endedProcessorMillis;
     }
-  }
-
-  @Override
-  public long endedProcessorMillis() {
-    return endedProcessorMillis;
   }
 
   @Override
@@ -183,9 +174,7 @@ final class HostRunner implements Runner, AutoCloseable {
   @Override
   public void close() {
     if (jvm != null) {
-      long before = Campaign.processorMillis();
       jvm.close();
-      endedProcessorMillis += Math.max(0, before - Campaign.processorMillis());
     }
   }
 }

@@ -54,7 +54,7 @@ record LogGaps(
   /**
    * The lack of any event of a traced node.
    *
-   * @param isPlausible whether there is a sign that the node would have logged a step
+   * @param isPlausible whether the node has opened the recorder, or the user expects its silence
    */
   record Silence(String text, boolean isPlausible) implements Serializable {
     /** Returns the problem or the warning of a search in which the node is always silent. */
@@ -62,7 +62,7 @@ record LogGaps(
       return isPlausible
           ? ResultCode.WEAK_RUN.with(text + " in any run")
           : ResultCode.INCOMPLETE_LOG.with(
-              text + " in any run; make it log its steps, or do not trace it if it has none");
+              text + " in any run; make it log its steps, or call Host.mayBeSilent if it has none");
     }
   }
 

@@ -28,7 +28,7 @@ record RecoveryReport(String text, List<String> origins, long nanos) implements 
   private enum Evidence {
     EXITED("before it exited"),
     UNCAUGHT("which ended a thread"),
-    LOGGED("which it logged");
+    READ("whose stack it read");
 
     private final String words;
 
@@ -58,7 +58,7 @@ record RecoveryReport(String text, List<String> origins, long nanos) implements 
       // A node that keeps exiting may be the cause even if it has no clients.
       Optional<SimulatedProcess> exited = run.machine(node).exitedSince(recentNanos);
       exited
-          .flatMap(process -> process.lastUncaught().or(process::lastLogged))
+          .flatMap(process -> process.lastUncaught().or(process::lastRead))
           .map(thrown -> new Suspect(node, Evidence.EXITED, thrown))
           .or(
               () ->
@@ -92,7 +92,7 @@ record RecoveryReport(String text, List<String> origins, long nanos) implements 
     return process
         .lastUncaught()
         .map(thrown -> new Suspect(node, Evidence.UNCAUGHT, thrown))
-        .or(() -> process.lastLogged().map(thrown -> new Suspect(node, Evidence.LOGGED, thrown)));
+        .or(() -> process.lastRead().map(thrown -> new Suspect(node, Evidence.READ, thrown)));
   }
 
   /** Reports all threads of the nodes, and returns the first threads of the first live node. */

@@ -34,11 +34,6 @@ interface Runner {
   /** Sets the real time after which a run on hosts is cut off, unless it is a {@link #replay}. */
   default void limitRuns(Duration time) {}
 
-  /** Returns the processor time of the child JVMs that have ended, if it is known. */
-  default long endedProcessorMillis() {
-    return 0;
-  }
-
   /**
    * Returns the libraries, besides the JDK, in which the runs so far could not preempt a thread.
    */

@@ -212,7 +212,10 @@ final class HostsTest {
                   2,
                   host -> {
                     host.main(LineStore.class, hasRecorder ? "record" : "");
-                    var _ = hasRecorder ? host.traceFile("trace.ndjson") : host.traceLines("op=");
+                    var _ =
+                        hasRecorder
+                            ? host.traceFile("trace.ndjson")
+                            : host.traceLines("op=").mayBeSilent();
                     var _ = host.number() == 2 ? host.withoutClients() : host;
                   })
               .history(Model.REGISTER)
@@ -225,6 +228,20 @@ final class HostsTest {
           .contains("test: holds", "messages: holds")
           .containsPattern("warning: n2 has (written nothing|logged no line) .* in any run");
     }
+  }
+
+  @Test
+  @Tag("long")
+  void a_logger_that_is_missing_on_one_host_of_a_role_is_inconclusive() throws Exception {
+    TestBedResult result =
+        bed(2, host -> host.main(LineStore.class).traceLines(host.number() == 1 ? "op=" : "po="))
+            .messages(spec())
+            .mapping(mapping())
+            .schedule("sleep 2000")
+            .run();
+
+    assertThat(result.toString()).contains("problem: n2 has logged no line", "Host.mayBeSilent");
+    assertThat(result.reasonCode()).contains("incomplete-log");
   }
 
   @Test

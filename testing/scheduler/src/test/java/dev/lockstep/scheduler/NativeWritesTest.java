@@ -10,15 +10,20 @@ import dev.lockstep.scheduler.internal.host.Host;
 import dev.lockstep.scheduler.internal.host.SimulatedProcess;
 import dev.lockstep.scheduler.internal.run.Event;
 import dev.lockstep.scheduler.internal.run.RunResult;
+import java.io.RandomAccessFile;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A power failure cannot undo what native code has written, so it must not pass unnoticed. */
 class NativeWritesTest {
@@ -52,6 +57,74 @@ class NativeWritesTest {
         .filteredOn(event -> event.kind() == Event.Kind.REFUSAL)
         .extracting(Event::host)
         .containsExactly("writes");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mapping, true", "thread, true", "java mapping, false"})
+  void writes_through_native_mappings_and_threads_are_found(String way, boolean isRefused)
+      throws Exception {
+    Path data = Files.writeString(real.resolve("data"), "-");
+    String file = data.toString();
+    RunResult result =
+        Scenarios.run(
+            1,
+            hosts -> {
+              Host host = hosts.add("n1");
+              host.start(Command.of(way, () -> writeIndirectly(way, file)));
+              Thread.sleep(1_000);
+              host.powerOff();
+              return 0;
+            });
+    assertThat(result.events()).noneMatch(event -> event.kind() == Event.Kind.EXCEPTION);
+    assertThat(data).hasContent(isRefused ? "x" : "-");
+    assertThat(result.events())
+        .filteredOn(event -> event.kind() == Event.Kind.REFUSAL)
+        .hasSize(isRefused ? 1 : 0);
+  }
+
+  @SuppressWarnings("restricted") // The test is about native code.
+  private static int writeIndirectly(String way, String file) throws Throwable {
+    Arena arena = Arena.global();
+    int readAndWrite = 2;
+    int fd = call("open", List.of(ADDRESS, JAVA_INT), arena.allocateFrom(file), readAndWrite);
+    Linker linker = Linker.nativeLinker();
+    switch (way) {
+      case "mapping" -> {
+        var type =
+            FunctionDescriptor.of(
+                ADDRESS, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG);
+        // The numbers 3 and 1 are PROT_READ | PROT_WRITE and MAP_SHARED.
+        var page =
+            (MemorySegment)
+                linker
+                    .downcallHandle(linker.defaultLookup().findOrThrow("mmap"), type)
+                    .invokeWithArguments(0L, 1L, 3, 1, fd, 0L);
+        page.reinterpret(1).fill((byte) 'x');
+      }
+      case "thread" -> {
+        // A new thread runs fclose, which writes the buffer that this thread has filled.
+        var stream =
+            (MemorySegment)
+                linker
+                    .downcallHandle(
+                        linker.defaultLookup().findOrThrow("fdopen"),
+                        FunctionDescriptor.of(ADDRESS, JAVA_INT, ADDRESS))
+                    .invokeWithArguments(fd, arena.allocateFrom("r+"));
+        call("fputs", List.of(ADDRESS, ADDRESS), arena.allocateFrom("x"), stream);
+        MemorySegment id = arena.allocate(JAVA_LONG);
+        MemorySegment close = linker.defaultLookup().findOrThrow("fclose");
+        call(
+            "pthread_create", List.of(ADDRESS, JAVA_LONG, ADDRESS, ADDRESS), id, 0L, close, stream);
+        call("pthread_join", List.of(JAVA_LONG, JAVA_LONG), id.get(JAVA_LONG, 0), 0L);
+      }
+      default -> {
+        try (var own = new RandomAccessFile("own", "rw")) {
+          own.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 1).put((byte) 'x');
+        }
+      }
+    }
+    Thread.sleep(10_000);
+    return 0;
   }
 
   /** Lets the work of the hosts alternate, with files and output of Java in between. */

@@ -39,7 +39,7 @@ public final class Disk {
   static final long TOTAL_PAGES = (200L << 30) / RegularFile.PAGE_BYTES;
 
   private static final String NATIVE_WRITES =
-      "The power fails after native code has written to the real machine's files, where the"
+      "The power fails after native code has written or mapped files of the real machine, where the"
           + " simulation cannot lose anything. Use a store that is written in Java, or leave power"
           + " failures out with without(\"power\").";
 

@@ -3,6 +3,7 @@ package dev.lockstep.scheduler.internal.host;
 import dev.lockstep.scheduler.internal.disk.Disk;
 import dev.lockstep.scheduler.internal.network.Network;
 import dev.lockstep.scheduler.internal.runtime.Hooks;
+import dev.lockstep.scheduler.internal.runtime.NativeWrites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ public final class Hosts {
   /** Begins a run without hosts. The run's main thread calls this method before its task. */
   public static void begin(Path folder, ProcessLoaders loaders) {
     Network.begin();
+    NativeWrites.beginRun();
     current = new Hosts(folder, loaders);
   }
 

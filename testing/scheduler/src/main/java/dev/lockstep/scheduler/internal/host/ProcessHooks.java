@@ -192,7 +192,7 @@ public final class ProcessHooks {
     if (process != null
         && thrown.getClass() != Throwable.class
         && thrown.getClass() != Exception.class) {
-      process.lastLogged = new SimulatedProcess.Thrown(thrown, Simulation.nowNanos());
+      process.lastRead = new SimulatedProcess.Thrown(thrown, Simulation.nowNanos());
     }
   }
 
@@ -341,10 +341,11 @@ public final class ProcessHooks {
 
   /** Returns a frame with the method's {@link #originalName}. */
   public static StackTraceElement rename(StackTraceElement frame) {
-    return frame.getMethodName().equals(StaticState.INITIALIZER)
-        ? new StackTraceElement(
-            frame.getClassName(), "<clinit>", frame.getFileName(), frame.getLineNumber())
-        : frame;
+    String name = originalName(frame.getMethodName());
+    return name.equals(frame.getMethodName())
+        ? frame
+        : new StackTraceElement(
+            frame.getClassName(), name, frame.getFileName(), frame.getLineNumber());
   }
 
   /** Returns the name that a method has in the class file. Netty looks for {@code <clinit>}. */

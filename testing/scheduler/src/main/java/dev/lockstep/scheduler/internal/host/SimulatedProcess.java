@@ -31,7 +31,7 @@ public final class SimulatedProcess {
   final JdkFields fields = new JdkFields(this);
   final TermHandler termHandler = new TermHandler(this);
   boolean hasLoadedLibrary;
-  @Nullable Thrown lastLogged;
+  @Nullable Thrown lastRead;
   private final Set<String> nativeCode = new HashSet<>();
   private final SimulatedGroup group;
   private final SocketTable sockets;
@@ -44,7 +44,7 @@ public final class SimulatedProcess {
   private @Nullable Thrown lastUncaught;
   private @Nullable Runnable onTermination;
 
-  /** An exception, with the time of the run at which it has ended a thread or was logged. */
+  /** An exception, with the time of the run at which it has ended a thread or was read. */
   public record Thrown(Throwable exception, long nanos) {}
 
   /** Tells a caller that the process ended before its call returned. */
@@ -149,8 +149,8 @@ public final class SimulatedProcess {
   }
 
   /** Returns the last exception whose stack the process has read, usually in order to log it. */
-  public Optional<Thrown> lastLogged() {
-    return Optional.ofNullable(lastLogged);
+  public Optional<Thrown> lastRead() {
+    return Optional.ofNullable(lastRead);
   }
 
   /** Waits until the process has ended, and returns its exit status. */

@@ -1,9 +1,16 @@
 package dev.lockstep.scheduler.internal.runtime;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.lockstep.scheduler.internal.jdk.JvmFlags;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Linux counts the bytes that each real thread passes to {@code write} and its relatives. Java
  * code makes such calls only between {@link Hooks#leave} and {@link Hooks#reenter}. If the count of
  * the carrier grows at any other time, then native code of the mounted thread has written.
+ *
+ * <p>The writes of other real threads, and the files that are mapped for writing, are looked up
+ * afterwards. Nothing tells whose they are, so they count against every host of the run.
  */
 @SuppressWarnings("ReferenceEquality") // Each host has one instance.
 public final class NativeWrites {
@@ -27,6 +37,9 @@ public final class NativeWrites {
   private static long seenBytes;
   private static boolean isReading;
 
+  /** The {@link #sharedTraces} that the run has not caused. */
+  private static Set<String> earlierTraces = Set.of();
+
   private boolean isFound;
 
   /** Makes this object answer for the threads of a process. */
@@ -39,18 +52,54 @@ public final class NativeWrites {
    * for the JVM's life, because a class that all runs share loads its native code only once.
    */
   public static void observe() {
-    isObserving = true;
+    if (!isObserving) {
+      isObserving = true;
+      beginRun();
+    }
     SimulatedThread self = Hooks.caller();
     if (self != null) {
       switchTo(self);
     }
   }
 
+  /** Disregards all that native code has done so far. */
+  public static void beginRun() {
+    earlierTraces = sharedTraces();
+  }
+
   /** Returns whether native code has written, or Linux does not tell. */
   public boolean isFound() {
     switchTo(null);
     switchTo(Hooks.self());
-    return isFound;
+    return isFound || !earlierTraces.containsAll(sharedTraces());
+  }
+
+  /** Returns the other threads' count, and the writable mappings of real files that still exist. */
+  private static Set<String> sharedTraces() {
+    Set<String> traces = new HashSet<>();
+    Hooks.leave();
+    try {
+      if (isObserving) {
+        String disks = new File(System.getProperty(JvmFlags.HOSTS_FOLDER, "")).getCanonicalPath();
+        for (String line : Files.readAllLines(Path.of("/proc/self/maps"), ISO_8859_1)) {
+          if (line.contains(" rw-s ") && !line.endsWith(" (deleted)") && !line.contains(disks)) {
+            traces.add(line);
+          }
+        }
+        long all = count(Files.readString(Path.of("/proc/self/io"), US_ASCII));
+        traces.add(Long.toString(all - writtenBytes()));
+      }
+    } catch (IOException e) {
+      // The count of the carrier is missing too, which makes each host suspect.
+    } finally {
+      Hooks.reenter();
+    }
+    return traces;
+  }
+
+  private static long count(String text) {
+    int at = text.indexOf(COUNT);
+    return at < 0 ? -1 : Long.parseLong(text, at + COUNT.length(), text.indexOf('\n', at), 10);
   }
 
   /** Notes that a thread runs from now on, or has left or re-entered the simulation. */
@@ -78,9 +127,7 @@ public final class NativeWrites {
         counters = new RandomAccessFile("/proc/thread-self/io", "r");
       }
       counters.seek(0);
-      String text = new String(BUFFER, 0, Math.max(0, counters.read(BUFFER)), US_ASCII);
-      int at = text.indexOf(COUNT);
-      return at < 0 ? -1 : Long.parseLong(text, at + COUNT.length(), text.indexOf('\n', at), 10);
+      return count(new String(BUFFER, 0, Math.max(0, counters.read(BUFFER)), US_ASCII));
     } catch (IOException e) {
       return -1;
     } finally {
