@@ -263,22 +263,15 @@ final class WrongSpecsTest {
   private ProofStatus attemptLiveness(
       SpecFiles files, ProofSource right, Model twin, Map<String, String> mistake)
       throws Exception {
-    Callable<ProofStatus> attempt =
+    return unlessRefused(
         () -> {
-          try {
-            Proof proof = proofWith(files, right.spec().module(), twin.module(), mistake);
-            ProofObligations obligations =
-                ProofObligations.of(proof, Set.of(), /* useContracts= */ true);
-            return CatalogProofs.firstOpenWithFairness(obligations, SOLVER).isPresent()
-                ? ProofStatus.OPEN
-                : ProofStatus.PROVED;
-          } catch (TranslationException refused) {
-            return ProofStatus.REFUSED;
-          }
-        };
-    try (ProverThreadPool worker = new ProverThreadPool(1)) {
-      return ProverThreadPool.await(worker.start(attempt));
-    }
+          Proof proof = proofWith(files, right.spec().module(), twin.module(), mistake);
+          ProofObligations obligations =
+              ProofObligations.of(proof, Set.of(), /* useContracts= */ true);
+          return CatalogProofs.firstOpenWithFairness(obligations, SOLVER).isPresent()
+              ? ProofStatus.OPEN
+              : ProofStatus.PROVED;
+        });
   }
 
   private static Set<String> provedLiveness(SpecFiles files) throws IOException, SpecException {
@@ -481,8 +474,12 @@ final class WrongSpecsTest {
 
   private static ProofStatus attempt(Callable<Proof> proof, ObligationOrder order)
       throws Exception {
+    return unlessRefused(() -> solve(proof.call(), order));
+  }
+
+  private static ProofStatus unlessRefused(Callable<ProofStatus> attempt) throws Exception {
     try {
-      return withLargeStack(() -> solve(proof.call(), order));
+      return withLargeStack(attempt);
     } catch (TranslationException refusal) {
       System.out.println("The prover refuses a wrong spec: " + refusal.getMessage());
       return ProofStatus.REFUSED;
