@@ -58,6 +58,7 @@ class RechecksTest extends SmallModelTestBase {
       Spec == Init /\\ [][Flip \\/ Finish]_vars /\\ WF_vars(Finish)
       Forgetful == Init /\\ [][Flip]_vars /\\ WF_vars(Finish)
       Endless == Init /\\ [][Count]_vars /\\ WF_vars(Count)
+      Nested == Init /\\ [][Count]_vars /\\ \\A i \\in 1..2 : WF_vars(i = 2 /\\ Count)
       Ending == Init /\\ [][Count \\/ Finish]_vars /\\ WF_vars(Finish)
       Impossible == Spec /\\ <>FALSE
       Empty == n \\in {} /\\ done = FALSE
@@ -138,6 +139,8 @@ class RechecksTest extends SmallModelTestBase {
     "Forgetful PROPERTY Finishes, INCONCLUSIVE no-fair-run",
     "Impossible PROPERTY Finishes, INCONCLUSIVE no-fair-run",
     "Endless CONSTRAINT Small PROPERTY Finishes, INCONCLUSIVE liveness-with-constraints"
+        + " no-fair-run",
+    "Nested CONSTRAINT Small PROPERTY Finishes, INCONCLUSIVE liveness-with-constraints"
         + " no-fair-run",
     "Ending CONSTRAINT Small PROPERTY Finishes, HOLDS liveness-with-constraints",
     "Spec CONSTRAINT Small PROPERTY Finishes, HOLDS",

@@ -120,7 +120,9 @@ public final class LiveExpressions {
 
   /** Returns the conjuncts of {@link #parse} that come from the spec, such as its fairness. */
   public static List<LiveExprNode> fairness(LiveExprNode parsed, ITool tool) {
-    return operands(parsed, Kind.AND).subList(0, tool.getTemporals().length);
+    // TLC flattens the spec's conjunctions, and appends the negated properties as one conjunct.
+    List<LiveExprNode> all = operands(parsed, Kind.AND);
+    return tool.getImpliedTemporals().length == 0 ? all : all.subList(0, all.size() - 1);
   }
 
   /** Returns whether a temporal conjunct of the spec is false, whatever the states are. */
