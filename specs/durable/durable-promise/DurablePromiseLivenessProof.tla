@@ -22,5 +22,6 @@ EveryAskerLearnsRank(id) == IF IsSettled(promise[id]) THEN 0 ELSE 1
 
 THEOREM Spec => []Inv /\ EverySettles /\ EveryAskerLearns
 
-IsSmall == now <= 3
+\* At most two messages are in flight, so that the search of the model can finish.
+IsSmall == now <= 3 /\ \A a, b, c \in msgs : a = b \/ a = c \/ b = c
 =============================================================================
