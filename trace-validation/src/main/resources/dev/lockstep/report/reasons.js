@@ -58,7 +58,7 @@ function showConjunct(conjunct) {
 /** Returns the lines of the spec that define the action of a row, if they are known. */
 function showSource(run, index) {
   const place = run.placeOfRow?.[index];
-  return place ? h("details", { class: "source", open: "" }, h("summary", {}, "The action, at " + place), h("pre", {}, run.sources[place].join("\n"))) : null;
+  return place ? h("details", { class: "source", open: "" }, h("summary", {}, "The action, at " + place), h("pre", { class: "told" }, run.sources[place].join("\n"))) : null;
 }
 
 function showDifferences(differences, source) {

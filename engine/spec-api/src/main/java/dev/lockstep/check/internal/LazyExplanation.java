@@ -10,6 +10,7 @@ import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.settings.FileOverlay;
 import dev.lockstep.tlc.internal.spec.Engine;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -36,7 +37,7 @@ record LazyExplanation(SpecSource source, Conclusion found, AtomicReference<Expl
         // Some specs can be evaluated only in a search. The counterexample is valid all the same.
       }
     }
-    return known.get();
+    return Objects.requireNonNull(known.get());
   }
 
   private Explanation explain() throws SpecException {

@@ -157,7 +157,7 @@ record PropertyExplainer(LoadedSpec spec, List<TLCState> states, int loop, List<
       if (value == null || value instanceof Enumerable) {
         return value != null && value.member(spec.values().toTlc(key));
       }
-      value = ((Value) value.toFcnRcd()).select(new Value[] {spec.values().toTlc(key)});
+      value = value.toFcnRcd().select(new Value[] {spec.values().toTlc(key)});
     }
     return value == null ? null : spec.values().fromTlc(value);
   }
