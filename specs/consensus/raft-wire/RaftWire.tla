@@ -358,7 +358,9 @@ IsUnanimous(led, t, n) ==
 Uncommitted(led, i, term, n) ==
   <<i, " says at ", ThisLine, " that entry ", n, " is committed, but ">> \o
     IF n > At(led, term).base
-      THEN <<"only ", Confirmers(led, term, n) \cup {i}, " vouched for it">>
+      THEN <<"no majority has confirmed it">> \o
+             (IF Confirmers(led, term, n) \subseteq {i} THEN <<>>
+              ELSE <<": only the leader and ", Confirmers(led, term, n) \ {i}>>)
       ELSE <<"it is of term ", TermAt(led, term, n),
              ", and no majority has confirmed an entry of term ", term>>
 

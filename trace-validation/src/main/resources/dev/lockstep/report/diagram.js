@@ -40,19 +40,6 @@ const FAR = 40;
 const STUB = 34;
 const PRINTED = 80;
 
-const SVG = "http://www.w3.org/2000/svg";
-
-function svg(name, attributes, text) {
-  const element = document.createElementNS(SVG, name);
-  for (const [key, value] of Object.entries(attributes)) {
-    element.setAttribute(key, value);
-  }
-  if (text !== undefined) {
-    element.textContent = text;
-  }
-  return element;
-}
-
 function cut(text, length) {
   return text.length <= length ? text : text.slice(0, length - 1) + "…";
 }
@@ -117,24 +104,12 @@ class Words {
     this.unit = isLog && events.length && events.every((row) => row.l && row.f === events[0].f)
       && new Set(this.lines.values()).size === this.lines.size ? "line" : "event";
     this.reasonLine = reasonLine;
-    this.sent = new Map();
-    this.ended = new Map();
-    run.messages.forEach((message, index) => {
-      this.put(this.sent, message[3], index);
-      if (message[5] !== SENT && !(message[6] & RESENT)) {
-        this.put(this.ended, message[4], index);
-      }
-    });
+    // The indexes of the messages, by the row that sends them and by the row in which they end.
+    const { messages } = run;
+    this.sent = Map.groupBy([...messages.keys()].filter((index) => messages[index][3] >= 0), (index) => messages[index][3]);
+    this.ended = Map.groupBy([...messages.keys()].filter((index) => messages[index][4] >= 0 && messages[index][5] !== SENT && !(messages[index][6] & RESENT)),
+      (index) => messages[index][4]);
     this.searchable = null;
-  }
-
-  put(map, key, value) {
-    if (key !== -1) {
-      if (!map.has(key)) {
-        map.set(key, []);
-      }
-      map.get(key).push(value);
-    }
   }
 
   lane(number) {
@@ -188,12 +163,8 @@ class Words {
 
   /** Returns a text with the number of messages of each type that are lost in a row. */
   lost(index) {
-    const numbers = new Map();
-    for (const number of this.ended.get(index) || []) {
-      const label = this.run.texts[this.run.messages[number][0]];
-      numbers.set(label, (numbers.get(label) || 0) + 1);
-    }
-    return [...numbers].map(([label, number]) => "✕ " + figure(number) + " " + label).join(" · ");
+    const byLabel = Map.groupBy(this.ended.get(index) ?? [], (number) => this.run.texts[this.run.messages[number][0]]);
+    return [...byLabel].map(([label, lost]) => "✕ " + figure(lost.length) + " " + label).join(" · ");
   }
 
   /** Returns the number of a row's line or event, or a range if the row merges several events. */
@@ -211,13 +182,9 @@ class Words {
 
   /** Returns a description and the full values of the messages that a row sends, receives or loses. */
   exchanges(index) {
-    const endings = new Map();
-    for (const number of this.ended.get(index) || []) {
-      const text = this.ending(index, this.run.messages[number]);
-      this.put(endings, text, this.run.messages[number][7]);
-    }
-    const found = [...endings].map(([text, values]) =>
-      ({ text: text + (values.length > 1 ? " (" + figure(values.length) + " times)" : ""), values: [...new Set(values)] }));
+    const endings = Map.groupBy((this.ended.get(index) ?? []).map((number) => this.run.messages[number]), (message) => this.ending(index, message));
+    const found = [...endings].map(([text, alike]) =>
+      ({ text: text + (alike.length > 1 ? " (" + figure(alike.length) + " times)" : ""), values: [...new Set(alike.map((message) => message[7]))] }));
     const groups = new Map();
     for (const number of this.sent.get(index) || []) {
       const message = this.run.messages[number];
@@ -291,23 +258,17 @@ class Words {
     return parts.filter(Boolean).join(" ");
   }
 
-  /** Returns the indexes of the rows that contain every word of the query. */
-  matching(query) {
+  /** Returns the indexes of the rows that contain every word of the query, in their labels or in `wholeTexts(index)`. */
+  matching(query, wholeTexts = () => []) {
     const words = query.toLowerCase().split(/\s+/).filter(Boolean);
     if (!this.searchable) {
       this.searchable = this.run.rows.map((row, index) => {
         const logged = (row.s || []).filter((ignored, at) => at % 3 !== 0).map((text) => this.run.texts[text]);
         const more = [row.w, row.t].filter((text) => text !== undefined).map((text) => this.run.texts[text]);
-        return [this.label(index), "line " + (row.l || ""), ...logged, ...more].join("\n").toLowerCase();
+        return [this.label(index), "line " + (row.l || ""), ...wholeTexts(index), ...logged, ...more].join("\n").toLowerCase();
       });
     }
-    const found = [];
-    this.searchable.forEach((text, index) => {
-      if (words.every((word) => text.includes(word))) {
-        found.push(index);
-      }
-    });
-    return found;
+    return [...this.searchable.keys()].filter((index) => words.every((word) => this.searchable[index].includes(word)));
   }
 }
 
@@ -326,7 +287,7 @@ class Diagram {
     this.outside = run.rows.some((row) => row.n === undefined && row.k !== START && row.k !== EXHAUSTED && row.k !== COMMENT);
     this.head = h("div", { class: "lanes", "aria-hidden": "true" });
     this.rows = h("div", { class: "rows", role: "presentation" });
-    this.drawing = svg("svg", { class: "drawing", "aria-hidden": "true" });
+    this.drawing = svgElement("svg", { class: "drawing", "aria-hidden": "true" });
     this.canvas = h("div", { class: "canvas", role: "presentation" }, this.drawing, this.rows);
     this.empty = h("p", { class: "empty", hidden: true }, "No event has this text.");
     this.scroller = h("div", {
@@ -524,8 +485,8 @@ class Diagram {
     this.drawing.setAttribute("width", this.width);
     this.drawing.setAttribute("height", Math.max(0, end - start));
     this.drawing.setAttribute("viewBox", `0 ${start} ${this.width} ${Math.max(1, end - start)}`);
-    const layers = Array.from({ length: 5 }, () => svg("g", {})); // lifelines, arrows, marks, texts, heads
-    this.run.lanes.forEach((ignored, lane) => layers[0].append(svg("line", {
+    const layers = Array.from({ length: 5 }, () => svgElement("g", {})); // lifelines, arrows, marks, texts, heads
+    this.run.lanes.forEach((ignored, lane) => layers[0].append(svgElement("line", {
       class: "lifeline", x1: this.x(lane), x2: this.x(lane), y1: start, y2: end,
     })));
     const boxes = [];
@@ -568,22 +529,22 @@ class Diagram {
     const selected = index === this.selected ? " selected" : "";
     const type = "mark kind-" + row.k + selected;
     if (row.k === BLOCKED || row.k === BROKEN || row.k === REFUSED) {
-      layers[2].append(svg("path", { class: type, d: `M${x - 6} ${y - 6}L${x + 6} ${y + 6}M${x + 6} ${y - 6}L${x - 6} ${y + 6}` }));
+      layers[2].append(svgElement("path", { class: type, d: `M${x - 6} ${y - 6}L${x + 6} ${y + 6}M${x + 6} ${y - 6}L${x - 6} ${y + 6}` }));
     } else if (row.k === START || row.k === EXHAUSTED || row.k === OBSERVATION) {
-      layers[2].append(svg("rect", { class: type, x: x - 5, y: y - 5, width: 10, height: 10 }));
+      layers[2].append(svgElement("rect", { class: type, x: x - 5, y: y - 5, width: 10, height: 10 }));
     } else {
-      layers[2].append(svg("circle", { class: type, cx: x, cy: y, r: 5.5 }));
+      layers[2].append(svgElement("circle", { class: type, cx: x, cy: y, r: 5.5 }));
     }
     if (row.p && row.p[0] > 1 && place > 0) {
-      layers[0].append(svg("line", { class: "composed", x1: x, x2: x, y1: this.tops[place - 1] + MARK, y2: y }));
+      layers[0].append(svgElement("line", { class: "composed", x1: x, x2: x, y1: this.tops[place - 1] + MARK, y2: y }));
     }
     const lines = this.label(index);
-    layers[2].append(svg("rect", {
+    layers[2].append(svgElement("rect", {
       class: "plate kind-" + row.k + selected, x: this.labelX(index) + INDENT - 4, y: y - 10, rx: 3,
       width: 8 + Math.max(0, ...lines.map(([text, , ruler]) => ruler.width(text))), height: 4 + LINE * lines.length,
     }));
     lines.forEach(([text, name], line) =>
-      layers[3].append(svg("text", { class: name + " kind-" + row.k, x: this.labelX(index) + INDENT, y: y + 4 + LINE * line }, text)));
+      layers[3].append(svgElement("text", { class: name + " kind-" + row.k, x: this.labelX(index) + INDENT, y: y + 4 + LINE * line }, text)));
   }
 
   arrows(from, to, layers) {
@@ -635,15 +596,15 @@ class Diagram {
 
   /** Draws an open-ended line for a message that is still in flight or is received much later. */
   open(layers, x1, y1, x2, y2, more) {
-    layers[1].append(svg("line", { class: "message" + more, x1, y1, x2, y2 }),
-      svg("circle", { class: "message end" + more, cx: x2, cy: y2, r: 2.5 }));
+    layers[1].append(svgElement("line", { class: "message" + more, x1, y1, x2, y2 }),
+      svgElement("circle", { class: "message end" + more, cx: x2, cy: y2, r: 2.5 }));
   }
 
   line(layers, x1, y1, x2, y2, fate, more) {
     const type = "message" + more;
     if (x1 === x2) {
       const out = x1 - 30;
-      layers[1].append(svg("path", { class: type, d: `M${x1 - 6} ${y1}C${out} ${y1} ${out} ${y2} ${x1 - 9} ${y2}` }));
+      layers[1].append(svgElement("path", { class: type, d: `M${x1 - 6} ${y1}C${out} ${y1} ${out} ${y2} ${x1 - 9} ${y2}` }));
       this.tip(layers, x1 - 8, y2, 1, 0, fate, type);
       return;
     }
@@ -651,16 +612,16 @@ class Diagram {
     const ux = (x2 - x1) / length;
     const uy = (y2 - y1) / length;
     const way = length * (fate === LOST ? 0.6 : 1) - (fate === SENT ? 2 : 8);
-    layers[1].append(svg("line", { class: type, x1: x1 + ux * 7, y1: y1 + uy * 7, x2: x1 + ux * way, y2: y1 + uy * way }));
+    layers[1].append(svgElement("line", { class: type, x1: x1 + ux * 7, y1: y1 + uy * 7, x2: x1 + ux * way, y2: y1 + uy * way }));
     this.tip(layers, x1 + ux * way, y1 + uy * way, ux, uy, fate, type);
   }
 
   tip(layers, x, y, ux, uy, fate, type) {
     if (fate === LOST) {
-      layers[4].append(svg("path", { class: type, d: `M${x - 4} ${y - 4}L${x + 4} ${y + 4}M${x + 4} ${y - 4}L${x - 4} ${y + 4}` }));
+      layers[4].append(svgElement("path", { class: type, d: `M${x - 4} ${y - 4}L${x + 4} ${y + 4}M${x + 4} ${y - 4}L${x - 4} ${y + 4}` }));
     } else {
       const point = (along, across) => `${x - ux * along - uy * across},${y - uy * along + ux * across}`;
-      layers[4].append(svg("polygon", { class: type + " head", points: [point(-1, 0), point(8, 4), point(8, -4)].join(" ") }));
+      layers[4].append(svgElement("polygon", { class: type + " head", points: [point(-1, 0), point(8, 4), point(8, -4)].join(" ") }));
     }
   }
 }

@@ -1,6 +1,8 @@
 // The report's two views (the overview of all runs, and a single run), with routing and keyboard shortcuts.
 
 const ROWS_AT_ONCE = 500;
+/** The width up to which the panes are stacked. The open list of causes would then push the violation off the first screen. */
+const NARROW = 860;
 
 const overview = data("overview");
 const runs = overview.logs.flatMap((log) => log.runs.map((run) => ({
@@ -109,16 +111,17 @@ class RunPage {
       type: "search", placeholder: "Filter events", "aria-label": "Filter events by text", "aria-keyshortcuts": "/",
       oninput: () => this.filter(), onkeydown: (event) => this.searchKey(event),
     });
+    this.missing = h("p", { class: "notice", role: "status", hidden: true });
     this.row = -1;
   }
 
-  show(event) {
+  show(unit, number) {
     main.className = "run";
-    fill(main, this.head(), h("div", { class: "panes" },
+    fill(main, this.head(), this.missing, h("div", { class: "panes" },
       h("section", { class: "left", "aria-label": "Sequence diagram" }, this.tools(), this.diagram.element), this.panel.element));
     this.diagram.measure();
-    const wanted = event === null ? -1 : this.rowOf(event);
-    this.go(wanted >= 0 ? wanted : this.stop >= 0 ? this.stop : 0, false);
+    this.go(Math.max(0, this.stop), false);
+    this.follow(unit, number);
     document.title = story ? story.title : this.summary.verdict + ": " + called(this.summary);
   }
 
@@ -181,7 +184,7 @@ class RunPage {
     const place = (step) => (step.hidden ? "hidden step"
       : this.lineLink(step.file, step.line, (step.file === this.stopFile() ? "" : step.file + ", ") + "line " + step.line));
     const entry = this.panel.entryAtFault(this.stop);
-    return h("details", { class: "causes", open: !story },
+    return h("details", { class: "causes", open: !story && window.innerWidth > NARROW },
       h("summary", {}, "The violation depends on " + count(causes.steps.length, "event") + (causes.complete ? "" : ", and perhaps on earlier ones")),
       h("ul", {}, entry ? h("li", {}, entry) : null, [...causes.steps].reverse().map((step) =>
         h("li", {}, h("span", {}, place(step), ": " + step.call), remark(step)))));
@@ -197,14 +200,13 @@ class RunPage {
       this.search, this.found);
   }
 
-  rowOf(event) {
-    let found = -1;
-    this.run.rows.forEach((row, index) => {
-      if (row.e - (row.x || 1) < event && event <= row.e && row.k !== HIDDEN && !isRemark(row)) {
-        found = index;
-      }
-    });
-    return found;
+  /** Selects the event or the line that the address names, or says that the report does not show it. */
+  follow(unit, number) {
+    const row = this.run.rows.findLastIndex((one) => one.k !== HIDDEN && !isRemark(one)
+      && (unit === "line" ? one.l === number : one.e - (one.x || 1) < number && number <= one.e));
+    this.go(row, false);
+    this.missing.hidden = !unit || row >= 0;
+    this.missing.textContent = unit ? "This report does not show " + unit + " " + figure(number) + "." : "";
   }
 
   go(row, remember = true) {
@@ -212,15 +214,17 @@ class RunPage {
       return;
     }
     if (this.diagram.place(row) < 0) {
-      this.search.value = "";
-      this.filter();
+      this.endFilter();
     }
     this.row = row;
     this.panel.show(row);
     this.diagram.select(row);
     if (remember) {
-      const hash = (alone ? "#" : "#run-" + (this.summary.details + 1) + "/") + "event-" + this.run.rows[row].e;
-      history.replaceState(null, "", hash);
+      // The address has the number that the row shows.
+      const { e } = this.run.rows[row];
+      const place = this.words.unit === "line" && this.words.lines.has(e) ? "line-" + this.words.lines.get(e) : "event-" + e;
+      history.replaceState(null, "", (alone ? "#" : "#run-" + (this.summary.details + 1) + "/") + place);
+      this.missing.hidden = true;
     }
   }
 
@@ -234,7 +238,10 @@ class RunPage {
 
   filter() {
     const query = this.search.value.trim();
-    const view = query ? this.words.matching(query) : this.run.rows.map((ignored, index) => index);
+    const { values } = this.states;
+    const wholeTexts = (row) => [this.words.wholeCall(row, values),
+      ...this.words.exchanges(row).flatMap((each) => each.values).map((number) => number !== undefined && textOf(values.get(number)))].filter(Boolean);
+    const view = query ? this.words.matching(query, wholeTexts) : this.run.rows.map((ignored, index) => index);
     this.diagram.filter(view);
     this.found.textContent = query ? count(view.length, "event") : "";
     if (view.length && !view.includes(this.row)) {
@@ -244,10 +251,14 @@ class RunPage {
     }
   }
 
+  endFilter() {
+    this.search.value = "";
+    this.filter();
+  }
+
   searchKey(event) {
     if (event.key === "Escape") {
-      this.search.value = "";
-      this.filter();
+      this.endFilter();
       this.diagram.element.focus();
     } else if (event.key === "Enter" || event.key === "ArrowDown") {
       this.diagram.element.focus();
@@ -266,6 +277,7 @@ class RunPage {
       case "k": this.move(-1); return true;
       case "n": this.go(this.stop); return true;
       case "c": this.panel.toggle(); return true;
+      case "Escape": this.endFilter(); return true;
       case "/": this.search.focus(); this.search.select(); return true;
       default:
     }
@@ -289,17 +301,17 @@ class RunPage {
 let page = null;
 
 function route() {
-  const [, number, event] = /^#(?:run-(\d+))?\/?(?:event-(\d+))?$/.exec(location.hash) || [];
+  const [, number, unit, event] = /^#(?:run-(\d+))?\/?(?:(event|line)-(\d+))?$/.exec(location.hash) || [];
   const wanted = number !== undefined ? detailed[Number(number) - 1]
     : event !== undefined || alone ? (page instanceof RunPage ? page.summary : detailed[0]) : undefined;
   if (!wanted) {
     page = new Overview();
     page.show();
   } else if (page instanceof RunPage && page.summary === wanted && event !== undefined) {
-    page.go(page.rowOf(Number(event)), false);
+    page.follow(unit, Number(event));
   } else {
     page = new RunPage(wanted);
-    page.show(event === undefined ? null : Number(event));
+    page.show(unit, Number(event));
   }
   document.getElementById("home").hidden = false;
 }

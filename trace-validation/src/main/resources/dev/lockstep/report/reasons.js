@@ -13,7 +13,8 @@ function reasonLine(stop, isLog) {
   }
   const difference = (reason.differences || [])[0];
   if (difference) {
-    return difference.place + (isLog ? ": log " : ": code ") + difference.expected + ", spec " + difference.spec;
+    return difference.spec.length > 100 && difference.notes.length ? difference.place + ": " + difference.notes[0]
+      : difference.place + (isLog ? ": log " : ": code ") + difference.expected + ", spec " + difference.spec;
   }
   return worded(reason.sentence, isLog);
 }

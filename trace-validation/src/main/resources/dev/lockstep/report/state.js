@@ -21,6 +21,10 @@ function showPair(before, after) {
   if (same(before, after)) {
     return [showValue(before), showValue(after)];
   }
+  if (before.kind === "a" && after.kind === "a" && before.text.length > WRAPPED) {
+    const marked = viewContrast(before, after);
+    return [before, after].map((value, at) => h("details", {}, h("summary", {}, h(at ? "ins" : "del", {}, marked[at])), showValue(value)));
+  }
   if (before.kind === "a" || before.kind !== after.kind || before.label || after.label) {
     return [h("del", {}, showValue(before)), h("ins", {}, showValue(after))];
   }
@@ -153,7 +157,6 @@ function showPart(value, part) {
 
 /** Returns a legend for readers who do not know TLA+, if the shown values use its special syntax. */
 function notation(shown) {
-  const code = (text) => h("code", {}, text);
   return /:>|@@|<<|\|->/.test(shown.textContent)
     ? h("p", { class: "muted" }, code("s1 :> 0"), " says that s1 has 0, and ", code("@@"), " joins such parts. ",
       code("<< >>"), " is a sequence. ", code("|->"), " stands between a field and its value.")
@@ -170,12 +173,19 @@ class StatePanel {
     this.onlyChanged = false;
     this.index = 0;
     this.view = run.variables.length ? new StateView(run.view, run.variables, states.after(0)) : null;
+    this.view?.addEndpoints(() => run.messages.flatMap((flight) => (flight[7] === undefined ? [] : states.values.get(flight[7]))));
     this.element = h("section", { class: "panel", tabindex: "0", "aria-label": "The selected event" });
   }
 
   toggle() {
+    const hadFocus = this.element.contains(document.activeElement);
+    const { scrollTop } = this.element;
     this.onlyChanged = !this.onlyChanged;
     this.show(this.index);
+    this.element.scrollTop = scrollTop;
+    if (hadFocus) {
+      (this.element.querySelector(".heading input") ?? this.element).focus({ preventScroll: true });
+    }
   }
 
   show(index) {
@@ -214,7 +224,7 @@ class StatePanel {
   facts(index, row) {
     const facts = [];
     if (row.l !== undefined) {
-      facts.push((row.f !== undefined ? this.run.texts[row.f] + ", " : "") + "line " + row.l);
+      facts.push((row.f !== undefined ? this.run.texts[row.f] + ", " : "") + "line " + row.l + (this.words.unit === "line" ? ", event " + figure(row.e) : ""));
     }
     if (this.words.lane(row.n)) {
       facts.push("at " + this.words.lane(row.n));

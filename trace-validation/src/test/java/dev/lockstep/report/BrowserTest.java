@@ -53,10 +53,10 @@ final class BrowserTest {
 
     assertThat(said.subList(0, 4))
         .containsExactly(
-            "Home row-0#event-0", "ArrowDown row-1#event-1", "j row-2#event-2", "k row-1#event-1");
+            "Home row-0#event-0", "ArrowDown row-1#line-2", "j row-2#line-3", "k row-1#line-2");
     assertThat(said.get(4)).doesNotContain("row-1#");
     assertThat(said.subList(5, 7))
-        .containsExactly("End row-200#event-200", "ArrowUp row-199#event-199");
+        .containsExactly("End row-200#line-201", "ArrowUp row-199#line-200");
   }
 
   @Test
@@ -81,7 +81,34 @@ final class BrowserTest {
   @Test
   void the_rows_of_a_log_have_its_line_numbers() throws Exception {
     assertThat(play("press('j'); said.push(document.querySelector('.row.selected').textContent);"))
-        .containsExactly("j row-1#event-1", "2");
+        .containsExactly("j row-1#line-2", "2");
+  }
+
+  @Test
+  void links_escape_and_the_focus_leave_the_reader_where_the_page_says() throws Exception {
+    List<String> said =
+        play(
+            """
+            const notice = document.querySelector("[role=status].notice");
+            for (const hash of ["#line-8", "#event-8", "#event-999"]) {
+              history.replaceState(null, "", hash);
+              dispatchEvent(new Event("hashchange"));
+              said.push(document.querySelector(".row.selected").textContent + (notice.hidden ? "" : " " + notice.textContent));
+            }
+            document.querySelector(".heading input").focus();
+            document.activeElement.click();
+            said.push(document.activeElement.type + " " + document.activeElement.checked);
+            press("/");
+            document.activeElement.value = "trim";
+            document.activeElement.dispatchEvent(new Event("input"));
+            press("Enter");
+            press("Escape");
+            said.push(document.querySelector(".row").ariaSetSize);
+            """);
+
+    assertThat(said)
+        .startsWith("8", "9", "9 This report does not show event 999.", "checkbox true")
+        .endsWith("201");
   }
 
   @ParameterizedTest

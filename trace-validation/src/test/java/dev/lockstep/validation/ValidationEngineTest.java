@@ -122,6 +122,20 @@ class ValidationEngineTest {
   }
 
   @Test
+  void the_first_difference_of_long_values_is_named_by_its_place() throws Exception {
+    String state =
+        "{\"queue\":[{\"kind\":\"cup\",\"nr\":0},{\"kind\":\"%s\"}]}".formatted("p".repeat(200));
+    ValidatedRun validation =
+        validate("{\"action\":\"Order\",\"args\":[\"cup\"],\"state\":" + state + "}\n");
+
+    assertThat(((Reason.ValuesDiffer) reason(validation)).differences().getFirst().notes())
+        .singleElement()
+        .asString()
+        .startsWith("where they first differ, at [2], the log has {")
+        .endsWith("and the spec has nothing");
+  }
+
+  @Test
   void a_place_that_does_not_exist_differs() throws Exception {
     Reason.ValuesDiffer reason =
         (Reason.ValuesDiffer)

@@ -91,6 +91,27 @@ final class UsersSpecPlaygroundTest {
     }
   }
 
+  @Test
+  void a_step_belongs_to_a_node_of_a_definition_and_never_to_a_key() throws Exception {
+    write(
+        "Cache",
+        """
+        CONSTANT Key
+        VARIABLES held, version
+        Shop == {"east", "west"}
+        Init == held = [s \\in Shop |-> {}] /\\ version = [x \\in Key |-> 0]
+        Load(x, s) == held' = [held EXCEPT ![s] = {x}] /\\ UNCHANGED version
+        Bump(x) == version' = [version EXCEPT ![x] = 1] /\\ UNCHANGED held
+        Next == \\E x \\in Key : Bump(x) \\/ \\E s \\in Shop : Load(x, s)
+        """);
+
+    try (LivePlayground live = open("Cache", "INIT Init NEXT Next CONSTANT Key = {x1}")) {
+      assertThat(JSON.readTree(live.position(List.of("0"))).get("steps"))
+          .map(step -> step.get("action").asText() + " " + step.get("actor").asText())
+          .containsExactlyInAnyOrder("Bump null", "Load east", "Load west");
+    }
+  }
+
   private void write(String module, String body) throws Exception {
     Files.writeString(
         directory.resolve(module + ".tla"), "---- MODULE " + module + " ----\n" + body + "====\n");

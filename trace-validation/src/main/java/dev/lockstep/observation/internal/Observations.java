@@ -431,7 +431,7 @@ public final class Observations {
       addDifference(notes, "only in the spec: ", spec.elements(), logged.elements());
       return notes;
     }
-    return List.of();
+    return TypeMismatches.firstDifference(LoggedValue.of(expected), value).stream().toList();
   }
 
   private static void addDifference(

@@ -1,19 +1,27 @@
 package dev.lockstep.observation.internal;
 
+import static dev.lockstep.tlc.internal.MessageText.contrast;
+
 import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises a logged value that has the wrong JSON type. Examples are {@code null} or an object in
  * place of a set, and a number in quotes. Such a mismatch needs its own explanation, because the
- * logged value and the spec's value may look the same when printed.
+ * logged value and the spec's value may look the same when printed. So may two long values.
  */
 final class TypeMismatches {
+
+  /** The length in characters above which a difference between two values is hard to see. */
+  private static final int MAX_LENGTH = 100;
 
   private TypeMismatches() {}
 
@@ -21,7 +29,42 @@ final class TypeMismatches {
    * Returns advice on the first place at which the types differ, or an empty list if there is none.
    */
   static List<String> notes(LoggedValue logged, TlaValue spec) {
-    return note(logged, spec, "").stream().toList();
+    return note(logged, spec, "").or(() -> firstDifference(logged, spec)).stream().toList();
+  }
+
+  /** Says where two long values first differ, which may be behind the end of their shown texts. */
+  static Optional<String> firstDifference(LoggedValue logged, TlaValue spec) {
+    boolean isLong = Math.max(logged.toString().length(), spec.toString().length()) > MAX_LENGTH;
+    return isLong ? Optional.of(firstDifference(logged, spec, "")) : Optional.empty();
+  }
+
+  private static String firstDifference(
+      @Nullable LoggedValue log, @Nullable TlaValue spec, String at) {
+    Object one = log == null ? "nothing" : log;
+    Object other = spec == null ? "nothing" : spec;
+    Map<String, LoggedValue> parts = new LinkedHashMap<>();
+    if (log instanceof LoggedValue.Items(var items) && spec instanceof TlaValue.SetOf(var set)) {
+      one = items.stream().filter(i -> set.stream().noneMatch(i::matches)).toList();
+      other = set.stream().filter(e -> items.stream().noneMatch(i -> i.matches(e))).toList();
+    } else if (log instanceof LoggedValue.Items(var items)) {
+      items.forEach(item -> parts.put(String.valueOf(parts.size() + 1), item));
+    } else if (log instanceof LoggedValue.Fields(var fields)) {
+      parts.putAll(fields);
+    }
+    Map<String, TlaValue> others =
+        spec == null || parts.isEmpty() ? Map.of() : ValueParts.byKeyText(spec);
+    for (String key : Stream.concat(parts.keySet().stream(), others.keySet().stream()).toList()) {
+      LoggedValue part = parts.get(key);
+      if (spec != null
+          && (part == null || !others.containsKey(key) || !part.matches(others.get(key)))) {
+        return firstDifference(part, others.get(key), at + "[" + key + "]");
+      }
+    }
+    return "where they first differ%s, the log has %s, and the spec has %s"
+        .formatted(
+            at.isEmpty() ? "" : ", at " + at,
+            contrast(one, other, MAX_LENGTH),
+            contrast(other, one, MAX_LENGTH));
   }
 
   private static Optional<String> note(LoggedValue logged, TlaValue spec, String at) {

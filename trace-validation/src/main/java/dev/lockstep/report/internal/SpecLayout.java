@@ -1,5 +1,6 @@
 package dev.lockstep.report.internal;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.catalog.internal.Diagram;
 import dev.lockstep.diagram.internal.ParameterNames;
@@ -34,7 +35,10 @@ public record SpecLayout(
       String place = e.file() + (e.line() > 0 ? ", line " + e.line() + "," : "");
       String warning = "the hints in %s are ignored: %s".formatted(place, e.getMessage());
       return new SpecLayout(
-          roles, names, ViewSettings.withoutHints(spec, diagram, start), List.of(warning));
+          roles,
+          names,
+          ViewSettings.of(spec, JsonNodeFactory.instance.objectNode(), diagram, start),
+          List.of(warning));
     }
   }
 

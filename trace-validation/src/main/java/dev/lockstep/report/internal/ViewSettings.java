@@ -86,32 +86,6 @@ public final class ViewSettings {
     return settings;
   }
 
-  /**
-   * Checks the form of the hints for a spec that need not be loadable yet. The names in the hints
-   * are not checked.
-   *
-   * @return whether the spec has hints
-   * @throws SpecException if a file with hints cannot be read or has the wrong form
-   */
-  public static boolean checkForm(SpecSource source) throws SpecException {
-    return !hints(source).isEmpty();
-  }
-
-  /**
-   * Returns the merged hints of a spec that has not been loaded. Their names are not checked.
-   *
-   * @throws SpecException if a file with hints cannot be read or has the wrong form
-   */
-  public static ObjectNode hints(SpecSource source) throws SpecException {
-    return ViewHints.withAnyNames(source).merged();
-  }
-
-  /** Returns the settings for a spec whose hints cannot be used. */
-  static ObjectNode withoutHints(
-      Spec spec, Optional<Diagram> diagram, Map<String, TlaValue> start) {
-    return of(spec, JsonNodeFactory.instance.objectNode(), diagram, start);
-  }
-
   /** Returns settings that have all members, but no facts about a spec. */
   static ObjectNode empty() {
     ObjectNode settings = JsonNodeFactory.instance.objectNode();
@@ -125,7 +99,8 @@ public final class ViewSettings {
     return settings;
   }
 
-  private static ObjectNode of(
+  /** Returns the settings with the given hints, and without the order of fields. */
+  static ObjectNode of(
       Spec spec, ObjectNode hints, Optional<Diagram> diagram, Map<String, TlaValue> start) {
     ObjectNode settings = empty();
     settings.set("hints", hints);

@@ -18,6 +18,14 @@ function h(name, attributes, ...children) {
   return element;
 }
 
+/** Creates an SVG element. String children become text nodes. */
+function svgElement(name, attributes, ...children) {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
+  Object.entries(attributes).forEach(([key, text]) => element.setAttribute(key, text));
+  element.append(...children.flat());
+  return element;
+}
+
 /** Replaces the children of an element, skipping those that are null or undefined. */
 function fill(element, ...children) {
   element.replaceChildren(...children.flat().filter((child) => child !== null && child !== undefined));

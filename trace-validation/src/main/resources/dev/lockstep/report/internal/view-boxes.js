@@ -105,7 +105,7 @@ class ViewBoxes {
   }
 
   box({ index, part, before, changed }, prefix) {
-    const { term, name, text } = this.content(part, index, changed === "removed");
+    const { term, name, text: short } = this.content(part, index, changed === "removed");
     const termText = term ? plainText(term, 16) : "";
     const isInPrefix = prefix !== undefined && changed !== "removed" && index <= prefix;
     const title = [index === null ? "" : "Entry " + index + ": ", plainText(part, 400),
@@ -118,11 +118,12 @@ class ViewBoxes {
     }
     const former = changed === "overwritten" ? this.content(before, index, true) : null;
     const isNewTerm = former?.term && term && !same(former.term, term);
+    const [formerText, text] = former?.text === short && short.includes("…") ? viewContrast(before, part) : [former?.text, short];
     return h("span", { class: "sv-slot", title, role: "img", "aria-label": title },
       this.context.depth === 0 ? h("span", { class: "sv-index" }, index === null ? "out" : String(index)) : null,
       h("span", { class: classes.filter(Boolean).join(" ") },
         term ? h("b", {}, isNewTerm ? h("span", { class: "sv-former" }, plainText(former.term, 16) + " → ") : null, termText) : null,
-        text ? h("span", { class: text.length > VIEW_BOX_LINE ? "sv-lines" : null }, former && former.text !== text ? h("span", { class: "sv-former" }, former.text + " → ") : null, text) : null));
+        text ? h("span", { class: text.length > VIEW_BOX_LINE ? "sv-lines" : null }, former && formerText !== text ? h("span", { class: "sv-former" }, formerText + " → ") : null, text) : null));
   }
 }
 

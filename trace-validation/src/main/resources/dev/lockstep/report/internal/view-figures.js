@@ -1,13 +1,5 @@
 // Draws the ring, the graph and the confirmed logs of the state view.
 
-/** Creates an SVG element. String children become text nodes. */
-function svgElement(name, attributes, ...children) {
-  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
-  Object.entries(attributes).forEach(([key, text]) => element.setAttribute(key, text));
-  element.append(...children.flat());
-  return element;
-}
-
 /** Returns the point of an ellipse around the origin that lies a fraction of a turn clockwise from its top. */
 function onEllipse(turn, width, height = width) {
   return { x: width * Math.sin(2 * Math.PI * turn), y: -height * Math.cos(2 * Math.PI * turn) };

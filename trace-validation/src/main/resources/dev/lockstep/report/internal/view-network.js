@@ -8,6 +8,7 @@ class ViewNetwork {
   constructor(settings, variables, painter) {
     this.hints = settings.hints;
     this.settings = settings;
+    this.carriers = new Set();
     this.usual = settings.envelope;
     this.variables = variables;
     this.painter = painter;
@@ -19,7 +20,7 @@ class ViewNetwork {
     const placed = Object.values(this.hints.cards ?? {}).flat();
     return this.hints.network ?? this.variables.filter((name, at) => !placed.includes(name) && !Object.hasOwn(this.hints.variables ?? {}, name)
       && this.settings.carriers.includes(name)
-      && (this.settings.networks.includes(name) ? this.isContainer(state[at]) && !this.isTopology(name, state[at]) : this.hasEnvelopes(state[at])));
+      && (this.settings.networks.includes(name) ? this.isContainer(state[at]) && !this.isTopology(name, state[at]) : this.hasEnvelopes(name, state[at])));
   }
 
   /** Returns whether a variable such as `network` holds only nodes, as links, neighbours or partitions do. */
@@ -38,10 +39,12 @@ class ViewNetwork {
     return value.kind === "f" && value.parts.every(viewIsNumber) && value.keys.every((key) => key.kind === "r");
   }
 
-  /** Returns whether a variable with an ordinary name holds records that have a type, a sender and a receiver. */
-  hasEnvelopes(value) {
-    return Object.values(this.usual).every((fields) => this.field(value, fields))
-      || (this.isBag(value) ? value.keys : value.parts ?? []).some((part) => this.hasEnvelopes(part));
+  /** Returns whether a variable with an ordinary name holds, or has held, only collections of records with a type and both endpoints. */
+  hasEnvelopes(name, value) {
+    const isEnvelope = (part) => Object.values(this.usual).every((fields) => this.field(part, fields));
+    const elements = (part) => (this.isBag(part) ? part.keys : !part.keys && part.parts?.some(isEnvelope) ? part.parts : part.parts?.flatMap(elements) ?? [part]);
+    const found = this.carriers.has(name) ? [] : elements(value);
+    return (found.length > 0 && found.every(isEnvelope) ? this.carriers.add(name) : this.carriers).has(name);
   }
 
   field(value, names) {

@@ -283,10 +283,13 @@ class ViewPainter {
       ...(old?.parts ?? []).filter((part) => !has.has(textOf(part))).map((part) => ({ part, changed: "removed" })),
     ];
     const [shown, more] = this.folds.choose(context.place, entries, context.depth > 1 ? VIEW_FEW / 2 : VIEW_FEW);
+    // Long elements that are cut to the same text are shown from their first difference on.
+    const twin = (part) => part.kind === "a" && part.text.length > 40 && shown.find((other) => other.part !== part && this.text(other.part) === this.text(part))?.part;
     return h("span", { class: "sv-chips" }, shown.flatMap(({ part, changed }, index) => [
       h("span", { class: "sv-chip" + (changed ? " sv-" + changed : "") },
-        changed ? h("span", { class: "sv-sign", role: "img", "aria-label": changed }, changed === "added" ? "+" : "−") : null,
-        part.kind === "q" ? this.text(part, context.hint, 60).replace(/^\[|\]$/g, "")
+        // Before a number, a plus or a minus would read as its sign.
+        changed ? h("span", { class: "sv-sign", role: "img", "aria-label": changed }, viewIsNumber(part) ? changed : changed === "added" ? "+" : "−") : null,
+        twin(part) ? viewContrast(part, twin(part))[0] : part.kind === "q" ? this.text(part, context.hint, 60).replace(/^\[|\]$/g, "")
           : this.value(part, undefined, { ...this.inside(context, index), quiet: true })), " "]), more);
   }
 

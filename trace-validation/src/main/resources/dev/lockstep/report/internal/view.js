@@ -4,10 +4,7 @@
 const VIEW_CARDS = 16;
 
 class StateView {
-  /**
-   * Creates an empty view. `settings` come from the Java class ViewSettings. The cards are laid out for `initialState`,
-   * or else for the first state that the view is given.
-   */
+  /** Creates an empty view, whose cards are laid out for `initialState`. `settings` come from the Java class ViewSettings. */
   constructor(settings, variables, initialState) {
     this.settings = settings;
     this.variables = variables;
@@ -17,7 +14,7 @@ class StateView {
     });
     this.painter = new ViewPainter(settings, this.folds);
     this.network = new ViewNetwork(settings, variables, this.painter);
-    this.layout = initialState ? new ViewCards(settings, variables, this.painter, initialState) : null;
+    this.layout = new ViewCards(settings, variables, this.painter, initialState);
     this.arrows = svgElement("svg", { class: "sv-arrows", "aria-hidden": "true" });
     this.figures = h("div", { class: "sv-figures" });
     this.board = h("div", { class: "sv-board" });
@@ -28,15 +25,14 @@ class StateView {
   }
 
   cards(state) {
-    this.layout ??= new ViewCards(this.settings, this.variables, this.painter, state);
-    this.addNamedEndpoints(state);
+    this.addEndpoints(() => [...this.network.find(state, this.layout.known).values()].map(({ value }) => value));
     return this.layout.of(state, this.network.holders(state));
   }
 
-  /** Gives a card to each name that a message has as its sender or receiver, as in `to |-> "hub"`. */
-  addNamedEndpoints(state) {
+  /** Gives a card to each sender and receiver of `messages()`, as in `to |-> "hub"`, unless the hints declare the nodes. */
+  addEndpoints(messages) {
     const { known, processes } = this.layout;
-    const ends = this.settings.hints.nodes ? [] : [...this.network.find(state, known).values()].map(({ value }) => this.network.envelope(value));
+    const ends = this.settings.hints.nodes ? [] : messages().map((value) => this.network.envelope(value));
     processes.push(...new Set(ends.flatMap(({ from, to }) => [from, to]).filter((name) => name && !known.has(name) && !processes.includes(name))));
   }
 
@@ -89,16 +85,13 @@ class StateView {
 
   draw() {
     const { state, before, options } = this.shown;
+    const oldCards = before ? this.cards(before) : null;
     const cards = this.cards(state);
     const messages = this.network.compare(state, before, new Set(cards.keys()), options);
     const hasNetwork = this.network.holders(state).length > 0;
     // The drawing of the cards collects what the footer explains.
-    this.drawing = { cards, oldCards: before ? this.cards(before) : null, folded: new Set(), grids: new Map(), legend: new Set() };
-    const inboxes = new Map();
-    for (const message of messages) {
-      const home = [message.to, message.to === undefined ? message.from : undefined].find((name) => cards.has(name));
-      (inboxes.get(home) ?? inboxes.set(home, []).get(home)).push(message);
-    }
+    this.drawing = { cards, oldCards, folded: new Set(), grids: new Map(), legend: new Set() };
+    const inboxes = Map.groupBy(messages, ({ from, to }) => [to, to === undefined ? from : undefined].find((name) => cards.has(name)));
     const entries = [...cards.values()].map((card) => ({ card, changed: card.name === null || card.name === options.actor || this.hasChanged(card) }));
     const [shown, more] = this.folds.choose("cards", entries, VIEW_CARDS);
     const names = new Set(shown.map(({ card }) => card.name));

@@ -2,6 +2,7 @@ package dev.lockstep.diagram.internal;
 
 import dev.lockstep.diagram.internal.ValueChange.Kind;
 import dev.lockstep.diagram.internal.ValueChange.Part;
+import dev.lockstep.tlc.internal.MessageText;
 import dev.lockstep.value.TlaValue;
 import dev.lockstep.value.TlaValue.SetOf;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.Map;
  * msgs: + [rm |-> rm1, type |-> "Commit"]}.
  */
 public final class Changes {
+
+  private static final int MAX_STRING_LENGTH = 100;
 
   private final List<String> lines = new ArrayList<>();
 
@@ -37,7 +40,14 @@ public final class Changes {
     } else if (change.isSplice() && added.isEmpty() && change.parts().getFirst().index() == 0) {
       removed.forEach(element -> lines.add(path + ": remove first " + element));
     } else if (change.isSplice() || change.isReplacement()) {
-      lines.add(path + ": " + change.before() + " -> " + change.after());
+      int room = change.after() instanceof TlaValue.Str ? MAX_STRING_LENGTH : Integer.MAX_VALUE;
+      String before = MessageText.contrast(change.before(), change.after(), room);
+      lines.add(
+          path
+              + ": "
+              + before
+              + " -> "
+              + MessageText.contrast(change.after(), change.before(), room));
     } else if (change.after() instanceof SetOf) {
       added.forEach(element -> lines.add(path + ": + " + element));
       removed.forEach(element -> lines.add(path + ": - " + element));

@@ -81,7 +81,7 @@ public record Exchange(
     List<RecordOf> received = new ArrayList<>();
     List<RecordOf> copied = new ArrayList<>();
     if (actor.isEmpty()) {
-      added.stream().filter(before::containsKey).forEach(copied::add);
+      added.stream().filter(message -> before.containsKey(message)).forEach(copied::add);
       added.removeAll(copied);
     } else if (roles.areKnown() ? kind != ActionKind.CRASH : !kind.isFault()) {
       received.addAll(roles.received(action, actor.get(), before, gone));

@@ -14,6 +14,7 @@ import dev.lockstep.value.TlaValue.FunctionOf;
 import dev.lockstep.value.TlaValue.Int;
 import dev.lockstep.value.TlaValue.ModelValue;
 import dev.lockstep.value.TlaValue.RecordOf;
+import dev.lockstep.value.TlaValue.SequenceOf;
 import dev.lockstep.value.TlaValue.Str;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -117,7 +119,7 @@ public final class Roles {
 
   private static JsonNode hints(SpecSource source) {
     try {
-      return ViewHints.withAnyNames(source).merged();
+      return ViewHints.withAnyNames(source);
     } catch (SpecException e) {
       // The reports and the playground say what is wrong with the view.
       return MissingNode.getInstance();
@@ -147,7 +149,7 @@ public final class Roles {
   boolean isOfProcess(ActionCall action) {
     return kind(action) == ActionKind.CRASH
         || (!kind(action).isFault()
-            && !diagram.isPresent()
+            && diagram.isEmpty()
             && (declaresKinds() || hasFixedLane(action) || RECEIPT.matcher(action.name()).find()));
   }
 
@@ -242,29 +244,38 @@ public final class Roles {
     SortedMap<TlaValue, Integer> found = new TreeMap<>(TlaValue.ORDER);
     state.forEach(
         (variable, value) -> {
-          boolean isDeclared = diagram.isPresent() || hints.has("network");
-          if (diagram.isPresent()
-              ? diagram.get().network().equals(variable)
-              : isDeclared
-                  ? hints.path("network").valueStream().anyMatch(n -> n.asText().equals(variable))
-                  : !NOT_IN_FLIGHT.matcher(variable).find()) {
-            collect(
-                TlaValue.sequence(List.of(value)),
-                "",
-                isDeclared || NETWORK.matcher(variable).find(),
-                found);
+          if (isNetwork(variable, value)) {
+            collect(TlaValue.sequence(List.of(value)), "", found);
           }
         });
     return found;
   }
 
-  private RecordOf inChannel(RecordOf message, String channel) {
-    if (diagram.isPresent() || to(message).isPresent()) {
-      return message;
+  private boolean isNetwork(String variable, TlaValue value) {
+    if (diagram.isPresent()) {
+      return diagram.get().network().equals(variable);
     }
-    SortedMap<String, TlaValue> fields = new TreeMap<>(message.fields());
-    fields.put(CHANNEL, TlaValue.of(channel));
-    return new RecordOf(fields);
+    return hints.has("network")
+        ? hints.path("network").valueStream().anyMatch(name -> name.asText().equals(variable))
+        : !NOT_IN_FLIGHT.matcher(variable).find()
+            && (NETWORK.matcher(variable).find() || hasOnlyEnvelopes(value));
+  }
+
+  /** Returns whether a value has only collections of records with a type and both endpoints. */
+  private boolean hasOnlyEnvelopes(TlaValue value) {
+    Predicate<TlaValue> isEnvelope =
+        part ->
+            part instanceof RecordOf m
+                && type(m).isPresent()
+                && from(m).isPresent()
+                && to(m).isPresent();
+    return !isAtom(value)
+        && !(value instanceof TlaValue.Bool)
+        && ValueChange.entries(value).stream()
+            .allMatch(
+                entry ->
+                    isEnvelope.test(value instanceof SequenceOf ? entry.getValue() : entry.getKey())
+                        || hasOnlyEnvelopes(entry.getValue()));
   }
 
   /** Returns a message of an {@link Exchange} as the spec has it. */
@@ -277,21 +288,20 @@ public final class Roles {
     return new RecordOf(fields);
   }
 
-  /**
-   * Collects the messages in sets, sequences and bags, including those that are kept per channel.
-   *
-   * @param isNetwork whether the variable is known as a network. In any other, a message must have
-   *     a type, a sender and a receiver
-   */
-  private void collect(
-      TlaValue value, String channel, boolean isNetwork, Map<TlaValue, Integer> found) {
+  /** Collects the messages in sets, sequences and bags, including those of each channel. */
+  private void collect(TlaValue value, String channel, Map<TlaValue, Integer> found) {
     for (Map.Entry<TlaValue, TlaValue> entry : ValueChange.entries(value)) {
       int copies = value instanceof FunctionOf && entry.getValue() instanceof Int(int n) ? n : -1;
       TlaValue part = copies < 0 ? entry.getValue() : entry.getKey();
-      if (copies != 0 && part instanceof RecordOf record && isMessage(record, isNetwork)) {
-        found.merge(inChannel(record, channel), Math.abs(copies), Integer::sum);
+      if (copies != 0 && part instanceof RecordOf record && isMessage(record)) {
+        if (diagram.isEmpty() && to(record).isEmpty()) {
+          SortedMap<String, TlaValue> fields = new TreeMap<>(record.fields());
+          fields.put(CHANNEL, TlaValue.of(channel));
+          part = new RecordOf(fields);
+        }
+        found.merge(part, Math.abs(copies), Integer::sum);
       } else if (copies != 0 && !isAtom(part)) {
-        collect(part, channel + "/" + entry.getKey(), isNetwork, found);
+        collect(part, channel + "/" + entry.getKey(), found);
       }
     }
   }
@@ -301,10 +311,7 @@ public final class Roles {
    * hold channels by sender, so a message must have a type, both endpoints, or a field that names
    * its sender, as a broadcast has.
    */
-  private boolean isMessage(RecordOf record, boolean isNetwork) {
-    if (!isNetwork) {
-      return type(record).isPresent() && from(record).isPresent() && to(record).isPresent();
-    }
+  private boolean isMessage(RecordOf record) {
     return route(record)
         .map(
             route ->
@@ -375,30 +382,18 @@ public final class Roles {
   }
 
   /**
-   * Returns the messages that {@code action} may receive, judging only by its name and arguments.
-   *
-   * @param lane the acting process
-   * @param inFlight the messages in flight, each with the number of its copies
-   */
-  public List<RecordOf> received(
-      ActionCall action, String lane, SortedMap<TlaValue, Integer> inFlight) {
-    return received(
-        action, lane, inFlight, inFlight.keySet().stream().map(RecordOf.class::cast).toList());
-  }
-
-  /**
    * Returns the messages that {@code action} receives. These are its arguments that are in flight.
    * If there are none, the message type is taken from the catalog or guessed from the names, and
    * the other arguments select a message of that type. If several messages remain, the result is
    * those that leave the network.
    *
-   * @param gone the messages that leave the network in this step
+   * @param gone the messages that may leave the network in this step
    */
-  List<RecordOf> received(
+  public List<RecordOf> received(
       ActionCall action,
       String lane,
       SortedMap<TlaValue, Integer> inFlight,
-      Collection<RecordOf> gone) {
+      Collection<? extends TlaValue> gone) {
     Optional<String> declared = diagram.map(known -> known.receipts().get(action.name()));
     if (declared.filter(String::isEmpty).isPresent()) {
       // The action takes its message from a local buffer, although a copy may still be in flight.

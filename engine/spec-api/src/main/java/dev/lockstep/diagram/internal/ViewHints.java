@@ -77,12 +77,12 @@ public final class ViewHints {
   }
 
   /**
-   * Reads the hints of a spec whose variables and constants are not known.
+   * Returns the merged hints of a spec that has not been loaded. Their names are not checked.
    *
    * @throws SpecException if a file cannot be read or has the wrong form
    */
-  public static ViewHints withAnyNames(SpecSource source) throws SpecException {
-    return read(source, Optional.empty());
+  public static ObjectNode withAnyNames(SpecSource source) throws SpecException {
+    return read(source, Optional.empty()).merged;
   }
 
   private static ViewHints read(SpecSource source, Optional<Names> names) throws SpecException {

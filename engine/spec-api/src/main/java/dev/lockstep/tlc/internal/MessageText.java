@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.internal;
 
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,6 +12,19 @@ public final class MessageText {
   public static String truncate(Object shown, int maxLength) {
     String text = shown.toString();
     return text.length() > maxLength ? text.substring(0, maxLength) + "…" : text;
+  }
+
+  /**
+   * Returns an object's text in about {@code maxLength} characters, which include the place at
+   * which it first differs from the text of {@code other}.
+   */
+  public static String contrast(Object shown, Object other, int maxLength) {
+    String text = shown.toString();
+    int common = Arrays.mismatch(text.toCharArray(), other.toString().toCharArray());
+    int start = common - maxLength / 4;
+    return text.length() <= maxLength || common <= maxLength / 2
+        ? truncate(text, maxLength)
+        : "…" + truncate(text.substring(start), maxLength);
   }
 
   /** Strips a text, and replaces each run of whitespace in it with one space. */

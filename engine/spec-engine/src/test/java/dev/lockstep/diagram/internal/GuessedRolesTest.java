@@ -36,6 +36,8 @@ final class GuessedRolesTest {
       """;
 
   @TempDir private Path directory;
+
+  @SuppressWarnings("NullAway.Init") // Each test loads its own spec.
   private Spec spec;
 
   @AfterEach

@@ -1,6 +1,6 @@
 // Paints the visible part of a timeline. Operations that share a pixel are painted once, which keeps long histories fast.
 
-const NAMES_WIDTH = 76;
+const MIN_NAMES_WIDTH = 76;
 const AXIS = 22;
 const LANE = 38;
 const BAR = 22;
@@ -75,7 +75,7 @@ class Drawing {
     }
     this.order();
     view.cycle.forEach((operation, index) => this.arrow(operation, view.cycle[(index + 1) % view.cycle.length], index + 1));
-    this.box("ground", 0, 0, NAMES_WIDTH, this.height);
+    this.box("ground", 0, 0, this.view.namesWidth, this.height);
     lanes.forEach((lane) => this.processes(lane));
     this.axis(faults);
   }
@@ -101,7 +101,7 @@ class Drawing {
     const marked = view.marked.has(operation);
     const selected = operation === view.selected;
     const [inside, border] = BARS[marked ? "marked" : operation.outcome];
-    const left = Math.max(NAMES_WIDTH - 8, view.x(operation.from));
+    const left = Math.max(this.view.namesWidth - 8, view.x(operation.from));
     const width = Math.max(marked || selected ? THIN : 1, Math.min(this.width + 8, view.x(operation.to)) - left);
     const y = view.y(operation.lane);
     if (width < THIN) {
@@ -119,7 +119,7 @@ class Drawing {
   /** Writes the label inside the bar, or to its right if the label does not fit and there is more room there. */
   label(operation) {
     const view = this.view;
-    const [left, right] = [Math.max(NAMES_WIDTH, view.x(operation.from)), Math.min(this.width, view.x(operation.to))];
+    const [left, right] = [Math.max(this.view.namesWidth, view.x(operation.from)), Math.min(this.width, view.x(operation.to))];
     const next = Math.min(this.width, view.x(operation.nextFrom));
     const label = operation.name ? operation.name + " " + operation.text : operation.text;
     const [start, end] = label.length * this.letter + 8 > right - left && next - right > right - left ? [right, next] : [left, right];
@@ -184,7 +184,8 @@ class Drawing {
     const first = lane[firstUntil(lane, from)] ?? lane.at(-1);
     const last = lane[firstUntil(lane, from + span)] ?? lane.at(-1);
     const name = this.log.processes[first.process] + (last.process === first.process ? "" : ", …");
-    this.text("muted", name, 16, this.view.y(first.lane), NAMES_WIDTH - 18);
+    const letters = Math.floor((this.view.namesWidth - 18) / this.letter);
+    this.text("muted", name.length > letters ? "…" + name.slice(1 - letters) : name, 16, this.view.y(first.lane), this.view.namesWidth - 18);
   }
 
   axis(faults) {
@@ -192,7 +193,7 @@ class Drawing {
     this.box("ground", 0, 0, this.width, view.top);
     this.box("line", 0, view.top - 1, this.width, 1);
     const { unit, numbers } = this.log.scale;
-    this.text("muted", unit, 16, AXIS / 2, NAMES_WIDTH);
+    this.text("muted", unit, 16, AXIS / 2, this.view.namesWidth);
     const least = Math.max(1, view.span * 90 / this.width);
     const step = [1, 2, 5, 10].map((factor) => factor * 10 ** Math.floor(Math.log10(least))).find((one) => one >= least);
     // The ticks are shifted so that they get round numbers if the log has one event on each line.
@@ -206,12 +207,12 @@ class Drawing {
       }
     }
     if (this.log.faults.length > 0) {
-      this.text("muted", "nemesis", 16, AXIS * 1.5, NAMES_WIDTH);
+      this.text("muted", "nemesis", 16, AXIS * 1.5, this.view.namesWidth);
     }
     const before = this.log.faults.findLast((fault) => fault.position < view.from);
     const start = (index) => index < faults.length ? view.x(faults[index].position) : this.width;
     if (before) {
-      this.text("unsure", "after " + before.name, NAMES_WIDTH + 5, AXIS * 1.5, start(0) - NAMES_WIDTH - 8);
+      this.text("unsure", "after " + before.name, this.view.namesWidth + 5, AXIS * 1.5, start(0) - this.view.namesWidth - 8);
     }
     faults.forEach((fault, index) => {
       this.box("unsure", start(index) - 1, AXIS + 2, 2, AXIS - 2);

@@ -47,16 +47,9 @@ function scaleOf(run, events) {
 
 /** Places each operation of an order at the earliest position that its invocation and its predecessors allow. */
 function pointsOf(order) {
-  const gaps = new Map();
   let earliest = 0;
-  order.forEach((operation, index) => {
-    operation.rank = index + 1;
-    earliest = Math.max(earliest, operation.from);
-    if (!gaps.has(earliest)) {
-      gaps.set(earliest, []);
-    }
-    gaps.get(earliest).push(operation);
-  });
+  order.forEach((operation, index) => (operation.rank = index + 1));
+  const gaps = Map.groupBy(order, (operation) => (earliest = Math.max(earliest, operation.from)));
   return [...gaps].flatMap(([start, operations]) =>
     operations.map((operation, index) => ({ operation, position: start + (index + 1) / (operations.length + 1) })));
 }

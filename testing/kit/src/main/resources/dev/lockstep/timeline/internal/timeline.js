@@ -19,6 +19,8 @@ class Timeline {
   constructor(log) {
     this.log = log;
     this.top = log.faults.length > 0 ? 2 * AXIS : AXIS;
+    // The column grows with the names, which may differ only at their ends.
+    this.namesWidth = Math.min(window.innerWidth / 3, log.processes.reduce((widest, name) => Math.max(widest, 24 + 8 * String(name).length), MIN_NAMES_WIDTH));
     this.from = 0;
     this.span = 1;
     this.width = 1;
@@ -90,7 +92,7 @@ class Timeline {
   }
 
   x(position) {
-    return NAMES_WIDTH + (position - this.from) / this.span * this.width;
+    return this.namesWidth + (position - this.from) / this.span * this.width;
   }
 
   y(lane) {
@@ -98,7 +100,7 @@ class Timeline {
   }
 
   positionAt(x) {
-    return this.from + (x - NAMES_WIDTH) / this.width * this.span;
+    return this.from + (x - this.namesWidth) / this.width * this.span;
   }
 
   laneAt(y) {
@@ -106,7 +108,7 @@ class Timeline {
   }
 
   operationAt({ offsetX, offsetY }) {
-    const lane = offsetY > this.top && offsetX > NAMES_WIDTH ? this.log.lanes[this.laneAt(offsetY)] ?? [] : [];
+    const lane = offsetY > this.top && offsetX > this.namesWidth ? this.log.lanes[this.laneAt(offsetY)] ?? [] : [];
     const operation = lane[firstUntil(lane, this.positionAt(offsetX - 1))];
     return operation?.from <= this.positionAt(offsetX + 1) ? operation : undefined;
   }
@@ -150,7 +152,9 @@ class Timeline {
   }
 
   find(text) {
-    const has = (operation) => operation.text.includes(text) || operation.name === text;
+    const wanted = text.toLowerCase();
+    const has = ({ text: call, name, process }) => name.toLowerCase() === wanted || call.toLowerCase().includes(wanted)
+      || String(this.log.processes[process]).toLowerCase().includes(wanted) || wanted === "process " + this.log.processes[process];
     this.found = text ? new Set(this.log.operations.filter(has)) : null;
     this.matches.textContent = text ? count(this.found.size, "match", "matches") : "";
     this.draw();
@@ -225,9 +229,9 @@ class Timeline {
   }
 
   draw() {
-    if (this.canvas.clientWidth > NAMES_WIDTH) {
+    if (this.canvas.clientWidth > this.namesWidth) {
       this.canvas.style.height = this.scroller.clientHeight + "px";
-      this.width = this.canvas.clientWidth - NAMES_WIDTH;
+      this.width = this.canvas.clientWidth - this.namesWidth;
       this.scrolled = this.scroller.scrollTop;
       new Drawing(this.whole, this).whole();
       new Drawing(this.canvas, this).timeline();

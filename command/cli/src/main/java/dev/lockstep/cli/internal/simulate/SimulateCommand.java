@@ -22,7 +22,6 @@ import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.harness.internal.SpecInvariants;
 import dev.lockstep.mutants.internal.MutantSet;
 import dev.lockstep.simulation.internal.Campaign;
@@ -353,13 +352,7 @@ public final class SimulateCommand implements Callable<Integer> {
     String again = repeatCommand(usedSeed, shown.number()) + " --show";
     Assessment assessment =
         strictness.assess(shown.verdict(), PhaseTracker.unfinished(false), warnings);
-    shown.show(
-        output,
-        assessment,
-        protocol,
-        usedSeed,
-        Roles.of(known.diagram(), spec, shown.firstState()),
-        again);
+    shown.show(output, assessment, protocol, usedSeed, known.diagram(), spec, again);
     return assessment.verdict();
   }
 

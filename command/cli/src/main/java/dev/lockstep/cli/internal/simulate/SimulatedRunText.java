@@ -1,5 +1,6 @@
 package dev.lockstep.cli.internal.simulate;
 
+import dev.lockstep.catalog.internal.Diagram;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.text.TextFormats;
@@ -15,10 +16,9 @@ import dev.lockstep.simulation.internal.Simulation;
 import dev.lockstep.simulation.internal.Subject;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.value.TlaValue;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.LongStream;
 
@@ -100,7 +100,8 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
   /**
    * Prints the run.
    *
-   * @param roles the node that takes each step, and the sender and receiver of each message
+   * @param diagram declares the node that takes each step, and the sender and receiver of each
+   *     message
    * @param repeatCommand the command that shows the whole run again
    */
   void show(
@@ -108,7 +109,8 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
       Assessment assessment,
       String protocol,
       long seed,
-      Roles roles,
+      Optional<Diagram> diagram,
+      Spec spec,
       String repeatCommand) {
     RunResult<M> result = film.result();
     output.line(
@@ -124,7 +126,8 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
             + assessment.reasonTag());
     WarningPrinter.print(output, "", assessment.taggedWarnings());
     output.line("");
-    lines(roles, output.columns()).forEach(output::line);
+    lines(Roles.of(diagram, spec, film.steps().getFirst().state()), output.columns())
+        .forEach(output::line);
     result
         .violation()
         .ifPresent(
@@ -138,10 +141,6 @@ record SimulatedRunText<M>(Subject<M> subject, Film<M> film) {
     output.line(
         (drawn < result.steps() ? "These are the first " + drawn + " steps. All: " : "Again: ")
             + repeatCommand);
-  }
-
-  Map<String, TlaValue> firstState() {
-    return film.steps().getFirst().state();
   }
 
   private List<String> lines(Roles roles, int columns) {

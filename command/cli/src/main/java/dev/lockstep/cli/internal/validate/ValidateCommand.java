@@ -17,6 +17,7 @@ import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.corpus.internal.LogFiles;
 import dev.lockstep.corpus.internal.LogResult;
 import dev.lockstep.diagram.internal.StepNames;
+import dev.lockstep.diagram.internal.ViewHints;
 import dev.lockstep.logcheck.internal.LogValidation;
 import dev.lockstep.logcheck.internal.ValidationJson;
 import dev.lockstep.logcheck.internal.ValidationRequest;
@@ -288,7 +289,7 @@ public final class ValidateCommand implements Callable<Integer> {
   private static void checkHints(RunSpecs specs) throws SpecException, TraceException {
     TraceHeader header = ValidationTracker.noHeader();
     SpecSource source = specs.source(header, "");
-    if (!ViewSettings.checkForm(source)) {
+    if (ViewHints.withAnyNames(source).isEmpty()) {
       return;
     }
     Spec spec;

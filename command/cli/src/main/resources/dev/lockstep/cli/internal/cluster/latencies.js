@@ -11,22 +11,22 @@ function latencyPlot(calls, periods, seconds) {
     const share = (Math.log10(millis) - DECADES[0]) / (DECADES.length - 1);
     return PLOT.bottom - Math.max(0, Math.min(1, share)) * (PLOT.bottom - PLOT.top);
   };
-  const label = (height, text) => svg("text", { x: PLOT.left - 8, y: height + 4, "text-anchor": "end" }, text);
-  const plot = svg("svg", { class: "plot", viewBox: "0 0 1000 345", role: "img", "aria-label": "The latency of each operation over time" });
+  const label = (height, text) => svgElement("text", { x: PLOT.left - 8, y: height + 4, "text-anchor": "end" }, text);
+  const plot = svgElement("svg", { class: "plot", viewBox: "0 0 1000 345", role: "img", "aria-label": "The latency of each operation over time" });
   for (const [start, end] of periods) {
-    plot.append(svg("rect", { x: x(start.timeMicros), width: x(end.timeMicros) - x(start.timeMicros), y: 0, height: PLOT.bottom }));
+    plot.append(svgElement("rect", { x: x(start.timeMicros), width: x(end.timeMicros) - x(start.timeMicros), y: 0, height: PLOT.bottom }));
   }
   plot.append(label(PLOT.unanswered, "no answer"));
   for (const millis of DECADES.map((power) => 10 ** power)) {
-    plot.append(svg("line", { x1: PLOT.left, x2: PLOT.right, y1: y(millis), y2: y(millis) }), label(y(millis), figure(millis) + " ms"));
+    plot.append(svgElement("line", { x1: PLOT.left, x2: PLOT.right, y1: y(millis), y2: y(millis) }), label(y(millis), figure(millis) + " ms"));
   }
   for (const time of [0, 0.25, 0.5, 0.75, 1].map((share) => share * seconds)) {
-    plot.append(svg("text", { x: x(time * 1e6), y: PLOT.bottom + 18, "text-anchor": "middle" }, time.toFixed(1) + " s"));
+    plot.append(svgElement("text", { x: x(time * 1e6), y: PLOT.bottom + 18, "text-anchor": "middle" }, time.toFixed(1) + " s"));
   }
   for (const outcome of ["failed", "pending", "ok"]) {
     const points = calls.filter((call) => call.outcome === outcome)
       .map((call) => `M${x(call.micros)} ${call.replyLine ? y(call.millis) : PLOT.unanswered}h0`);
-    plot.append(svg("path", { class: outcome, d: points.join("") }));
+    plot.append(svgElement("path", { class: outcome, d: points.join("") }));
   }
   return plot;
 }

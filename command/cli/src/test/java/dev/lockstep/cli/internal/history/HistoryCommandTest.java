@@ -133,7 +133,7 @@ class HistoryCommandTest {
     assertThat(text(run))
         .isEqualTo(
             """
-            write-skew.edn: violated (strict-serializable, 2 transactions, 2 committed, 0.0 s)
+            write-skew.edn: violated (not strict-serializable, 2 transactions, 2 committed, 0.0 s)
               write skew (G2-item):
                 T1 = [r x []] [append y 1]  (process 0, lines 1 and 3)
                 T2 = [r y []] [append x 1]  (process 1, lines 2 and 4)

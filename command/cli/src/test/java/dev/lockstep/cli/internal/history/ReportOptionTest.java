@@ -46,7 +46,12 @@ class ReportOptionTest {
         document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key }));
         return all(selector)[0].textContent;
       }
-      document.title = [all(".edge").length, all(".faults li").length, all("img").length,
+      function found(text) {
+        all("input")[0].value = text;
+        all("input")[0].dispatchEvent(new Event("input"));
+        return all(".matches")[0].textContent;
+      }
+      document.title = [found("Process 1"), found("SRC=X"), all(".edge").length, all(".faults li").length, all("img").length,
         press("0", ".range"), press("+", ".range"), press("End", ".selection .strong")].join("; ");
       </script>
       """;
@@ -144,6 +149,12 @@ class ReportOptionTest {
     assertThat(data(page, "run-0").get("operations")).hasSize(100);
   }
 
+  @Test
+  void the_summary_of_a_violated_history_denies_the_level() throws IOException {
+    assertThat(data(writeSkewPage(), "overview").at("/files/0/summary").asText())
+        .matches("not \\S*serializable, 2 transactions.*");
+  }
+
   /** Needs {@code -Dlockstep.browser=PATH}, where PATH is the Chromium executable. */
   @Test
   @Tag("browser")
@@ -156,6 +167,6 @@ class ReportOptionTest {
     String address = Files.writeString(folder.resolve("played.html"), played).toUri().toString();
 
     assertThat(HeadlessBrowser.dom(folder.resolve("profile"), address))
-        .contains("<title>2; 2; 0; lines 1 to 6; lines 2 to 5; T2</title>");
+        .contains("<title>1 match; 2 matches; 2; 2; 0; lines 1 to 6; lines 2 to 5; T2</title>");
   }
 }

@@ -8,8 +8,8 @@ import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.check.internal.PinnedComparison;
 import dev.lockstep.diagram.internal.ParameterNames;
 import dev.lockstep.diagram.internal.Roles;
+import dev.lockstep.diagram.internal.ViewHints;
 import dev.lockstep.harness.internal.Bindings;
-import dev.lockstep.report.internal.ViewSettings;
 import dev.lockstep.scenario.internal.Audience;
 import dev.lockstep.scenario.internal.DetailedAudience;
 import dev.lockstep.scenario.internal.Player;
@@ -96,7 +96,7 @@ final class RunRecorder implements Audience, DetailedAudience {
     String title = files.protocol().title() + ": " + name;
     try {
       var texts = ExtendedModules.of(source.module(), source.directories()).values();
-      JsonNode hints = ViewSettings.hints(source);
+      JsonNode hints = ViewHints.withAnyNames(source);
       return new Run(
           title,
           about,

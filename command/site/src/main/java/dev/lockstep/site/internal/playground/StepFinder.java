@@ -220,12 +220,19 @@ final class StepFinder {
       if (target != null && !roles.declaresActor(call.action())) {
         Exchange step =
             Exchange.of(roles, call.action(), Optional.empty(), state.values(), target.values());
+        // A crash stays on the card of its node, even if it removes a message.
         List<TlaValue> concerned =
             Stream.of(step.received(), step.lost(), step.removed(), step.copied())
+                .filter(_ -> !call.isFault() || step.actor().isEmpty())
                 .flatMap(List::stream)
                 .map(Roles::withoutChannel)
                 .toList();
-        return call.as(step, concerned.stream().filter(_ -> concerned.size() == 1).findFirst());
+        return call.as(
+            step,
+            Stream.concat(
+                    call.action().arguments().stream().filter(messages::contains),
+                    concerned.stream().filter(_ -> concerned.size() == 1))
+                .findFirst());
       }
       for (TlaValue argument : call.action().arguments()) {
         if (argument instanceof TlaValue.RecordOf && messages.contains(argument)) {
@@ -248,7 +255,8 @@ final class StepFinder {
         return call;
       }
       List<TlaValue> received =
-          List.copyOf(roles.received(call.action(), call.actor().orElseThrow(), inFlight));
+          List.copyOf(
+              roles.received(call.action(), call.actor().orElseThrow(), inFlight, messages));
       if (received.size() > 1 && target != null) {
         received = removed(received, target);
       }

@@ -1,6 +1,6 @@
 package dev.lockstep.tlc.internal.explanation;
 
-import static dev.lockstep.tlc.internal.MessageText.truncate;
+import static dev.lockstep.tlc.internal.MessageText.contrast;
 
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
@@ -85,7 +85,9 @@ public final class ValueDistance {
       found.add(
           "%s is %s and not %s"
               .formatted(
-                  displayName(path), truncate(value, MAX_LENGTH), truncate(wanted, MAX_LENGTH)));
+                  displayName(path),
+                  contrast(value, wanted, MAX_LENGTH),
+                  contrast(wanted, value, MAX_LENGTH)));
       return;
     }
     Map<String, TlaValue> has = parts(value);

@@ -53,7 +53,8 @@ final class IsolationReport {
     String exceptions = allowed.isEmpty() ? "" : " except for " + String.join(" and ", allowed);
     List<String> warnings =
         report.found.verdict() == Verdict.HOLDS ? engine.warnings(log) : List.of();
-    return report.finish(level.word() + exceptions, warnings);
+    String not = report.found.verdict() == Verdict.VIOLATED ? "not " : "";
+    return report.finish(not + level.word() + exceptions, warnings);
   }
 
   /** Returns the report with the verdicts of all isolation levels. */

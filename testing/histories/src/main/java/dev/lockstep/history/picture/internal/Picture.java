@@ -108,7 +108,10 @@ public final class Picture {
           svg.append(
               "<line class=\"lane\" x1=\"%d\" y1=\"%d\" x2=\"%d\" y2=\"%d\"/>\n"
                   .formatted(LEFT_MARGIN - 10, y, width - 16, y));
-          drawText(16, y + 4, "soft", truncate("process " + process.plain(), 14));
+          // A long name keeps its end, in which such names usually differ.
+          String label = "process " + process.plain();
+          int start = label.length() <= 14 ? 0 : Math.max(8, label.length() - 14);
+          drawText(16, y + 4, "soft", label.substring(start));
         });
     Set<Operation> window = new HashSet<>(failure.window());
     ObservedWrite.of(failure.stuck(), failure.around()).ifPresent(window::add);

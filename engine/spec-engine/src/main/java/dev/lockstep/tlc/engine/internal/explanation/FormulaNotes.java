@@ -1,6 +1,7 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
 import static dev.lockstep.tlc.engine.internal.TlcNodes.opcode;
+import static dev.lockstep.tlc.internal.MessageText.contrast;
 import static dev.lockstep.tlc.internal.MessageText.truncate;
 
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.BoundExpression;
@@ -181,18 +182,20 @@ final class FormulaNotes {
               .limit(MAX_LISTED_ITEMS)
               .map(
                   mapping ->
-                      "%s[%s] is %s, not %s"
-                          .formatted(
-                              name,
-                              mapping.getKey(),
-                              shortened(mapping.getValue()),
-                              shortened(Objects.requireNonNull(wants.get(mapping.getKey())))))
+                      isNot(
+                          name + "[" + mapping.getKey() + "]",
+                          mapping.getValue(),
+                          Objects.requireNonNull(wants.get(mapping.getKey()))))
               .toList();
         }
       }
-      return isLiteral(left)
-          ? List.of("%s is %s, not %s".formatted(SourceText.of(right), shortened(other), one))
-          : List.of("%s is %s, not %s".formatted(name, shortened(one), shortened(other)));
+      return List.of(
+          isLiteral(left) ? isNot(SourceText.of(right), other, one) : isNot(name, one, other));
+    }
+
+    private static String isNot(String name, TlaValue has, TlaValue wants) {
+      return "%s is %s, not %s"
+          .formatted(name, contrast(has, wants, MAX_LENGTH), contrast(wants, has, MAX_LENGTH));
     }
 
     private List<String> compared(String name, SortedSet<TlaValue> has, SortedSet<TlaValue> wants) {
