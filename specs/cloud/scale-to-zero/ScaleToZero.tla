@@ -155,7 +155,7 @@ Reclaim(m) ==
 
 Unanswered(i) == assigned[i]
 
-\* The instance has crashed, so its request returns to the queue.
+\* The instance has crashed, so any request that it had returns to the queue.
 Requeue(m) ==
   /\ m.type = "Crashed"
   /\ queue' = queue \cup Unanswered(m.instance)

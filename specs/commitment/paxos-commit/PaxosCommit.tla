@@ -318,6 +318,7 @@ AcceptVote(a, m) ==
 \* Acceptor `a` promises to reject ballots below the ballot of request m, and
 \* reports its votes. If the request is repeated, the acceptor answers again,
 \* unless it has voted in m's ballot in the meantime.
+\* If nothing changes: `a` has already promised this ballot.
 Phase1b(a, m) ==
   /\ Arrives(m, "Phase1a", a)
   /\ aUp[a] /\ MayHear(a, m.bal)
@@ -329,6 +330,7 @@ Phase1b(a, m) ==
 
 \* Acceptor `a` has promised no higher ballot, so it accepts the proposed values
 \* and tells the leader.
+\* If nothing changes: `a` has already accepted these values.
 Phase2b(a, m) ==
   /\ Arrives(m, "Phase2a", a)
   /\ aUp[a] /\ MayHear(a, m.bal)

@@ -283,7 +283,7 @@ RcvGrant(t, m) ==
   /\ Reply(m, {})
   /\ UNCHANGED <<clock, rowVars, startTs, reads, writes, blocker>>
 
-\* A row has refused, so the client aborts and releases its locks.
+\* A row has refused, so the client aborts and releases any locks that it has.
 Abort(t, m) ==
   /\ IsResponse(t, m, "Vote")
   /\ ~ m.granted
@@ -311,13 +311,13 @@ CommitPrimary(t, m) ==
 \* rows.
 Finish(t, m) ==
   /\ IsResponse(t, m, "Outcome")
-  \* THEN: The primary has committed, so the client tells the other rows to commit.
-  \* ELSE: The primary was rolled back, so the client tells the other rows to roll back.
+  \* THEN: The primary has committed, so the client tells any other rows to commit.
+  \* ELSE: The primary was rolled back, so the client tells any other rows to roll back.
   /\ Move(t, "committing", IF m.commit > 0 THEN "committed" ELSE "aborted")
   /\ Reply(m, {Settle(t, k, m.start, m.commit) : k \in LockedKeys(t) \ {m.key}})
   /\ UNCHANGED <<clock, rowVars, startTs, reads, writes, locked, blocker>>
 
-\* A response reaches a client that has ended.
+\* The client has ended, so it discards the response.
 Discard(t, m) ==
   /\ phase[t] \in Ended
   /\ m.txn = t

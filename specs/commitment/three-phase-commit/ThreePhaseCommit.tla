@@ -300,6 +300,7 @@ RMChooseToAbort(r) ==
 
 \* Participant r learns that all votes are yes. It becomes precommitted, and
 \* acknowledges the message.
+\* If nothing changes: r is already precommitted.
 RMRcvPreCommit(r, m) ==
   /\ m.type = "PreCommit" /\ m.rm = r /\ m \in msgs
   /\ TakesPart(r)
@@ -355,7 +356,7 @@ RMAnswer(r, m) ==
    coordinator. *)
 
 \* The coordinator and all participants before r are silent. Participant r takes
-\* over as backup, and asks the later participants for their states.
+\* over as backup, and asks any later participants for their states.
 BackupTakeOver(r) ==
   /\ TakesPart(r)
   /\ rmRole[r] = "following"

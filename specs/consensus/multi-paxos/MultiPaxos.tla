@@ -114,9 +114,9 @@ InSlot(reports, s) ==
 Recovered(reports) ==
   [s \in 1..Max({Len(r.val) : r \in reports}) |-> ValueFor(InSlot(reports, s), NoOp)]
 
-\* Server i has received promises from a quorum.  In its own ballot, i votes for
-\* the log that it has recovered from these promises, and asks the other servers
-\* to vote for that log.
+\* Server i has received promises from a quorum and becomes the leader.  If it
+\* has recovered a log from these promises, i votes for that log in its own
+\* ballot, and asks the other servers to vote for it.
 BecomeLeader(i) ==
   /\ IsPrepared(i)
   /\ LET log == Recovered(promises[i])
@@ -152,6 +152,7 @@ Resend(i, j, s) ==
   /\ UNCHANGED <<diskVars, memoryVars>>
 
 \* Follower i votes in one slot, even if it has holes in earlier slots.
+\* If nothing changes: i has already cast this vote.
 HandleAccept(i, m) ==
   /\ Receives(i, m, "Accept")
   /\ Admits(i, m)
@@ -206,8 +207,10 @@ Heartbeat(i) ==
 \* vote is certain to be for the leader's value only if it was cast in ballot b.
 Knows(i, s, b) == At(maxVBal[i], s, 0) = b
 
-\* Follower i decides the slots that the leader has announced, in order.  It
-\* stops at the first slot for which it does not know the leader's value.
+\* Follower i hears from the leader, and decides any further slots that the
+\* leader has announced, in order.  It stops at the first slot for which it does
+\* not know the leader's value.
+\* If nothing changes: i knows the ballot, and can decide no further slot.
 HandleCommit(i, m) ==
   /\ Receives(i, m, "Commit")
   /\ Admits(i, m)

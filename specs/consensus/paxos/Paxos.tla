@@ -221,8 +221,9 @@ Phase2a(i) ==
 \* seen phase 1 of m's ballot.
 Admits(i, m) == m.bal >= maxBal[i]
 
-\* Acceptor i votes for the value in the proposer's message m, and raises its
-\* promise to the ballot of m.
+\* Acceptor i votes for the value in the proposer's message m, and promises the
+\* ballot of m.
+\* If nothing changes: i has already cast this vote.
 Phase2b(i, m) ==
   /\ Receives(i, m, "Accept")
   /\ Admits(i, m)

@@ -97,8 +97,8 @@ LosePatience(i) ==
   /\ heard' = [heard EXCEPT ![i] = FALSE]
   /\ UNCHANGED <<vars, preVotes, contacts>>
 
-\* Server i asks the voters whether they would vote for it.  Its term does not
-\* change.
+\* Server i asks any other voters whether they would vote for it.  Its term does
+\* not change.
 AskForPreVotes(i) ==
   /\ role[i] \in {"follower", "candidate"}
   /\ ~ heard[i]

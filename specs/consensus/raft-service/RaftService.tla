@@ -214,7 +214,7 @@ RcvInstallSnapshot(i, m) ==
 \* A read arrives at leader i, which records its commit index as the read index.
 ClientRead(i, read)     == I!ClientRead(i, read)     /\ UNCHANGED <<touchVars, transferTo>>
 
-\* Leader i asks the other servers to confirm its term.
+\* Leader i asks any other voters to confirm its term.
 ReadHeartbeat(i, round) == I!ReadHeartbeat(i, round) /\ UNCHANGED <<touchVars, transferTo>>
 
 \* Server i confirms that it is still in the leader's term.

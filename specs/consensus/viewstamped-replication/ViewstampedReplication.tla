@@ -313,8 +313,8 @@ RcvPrepare(r, m) ==
   /\ Send({PrepareOk(r, m.view, m.opNumber)})
   /\ UNCHANGED <<viewVars, quorumVars, nonce, clientVars>>
 
-\* The primary commits the entries that a quorum, including the primary itself,
-\* has prepared in this view.
+\* The primary counts an acknowledgement. It commits any entries that a quorum,
+\* including the primary itself, has prepared in this view.
 RcvPrepareOk(r, m) ==
   /\ m.type = "PrepareOk"
   /\ InView(r, m.view)

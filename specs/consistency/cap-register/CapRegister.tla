@@ -208,6 +208,7 @@ HasOffered(n, reply) == ~ Newer(offered[n], reply.copy)
 \* Node n keeps the newer of its own copy and that of m. It counts the reply if
 \* the reply is for the pending request and is not older than the offered
 \* version.
+\* If nothing changes: the reply has no newer copy, and adds no confirmation.
 RcvReply(n, m) ==
   /\ Arrives("Reply", n, m)
   /\ copy' = [copy EXCEPT ![n] = Newest(@, Incoming(n, m).copy)]

@@ -123,10 +123,12 @@ Heartbeat ==
 
 \* The detector receives a heartbeat.  If it suspected the process, it withdraws
 \* the suspicion and increases its timeout.
+\* If nothing changes: the detector's timer is already at zero.
 Receive(m) ==
   /\ BagIn(m, msgs)
   /\ silence' = 0
-  \* THEN: A heartbeat arrives. The detector withdraws its suspicion, and increases its timeout.
+  \* THEN: A heartbeat arrives. The detector withdraws its suspicion, and increases its timeout
+  \* unless the model limits it.
   \* ELSE: The detector receives a heartbeat in time.
   /\ timeout' = IF suspected THEN Longer(timeout) ELSE timeout
   /\ suspected' = FALSE

@@ -127,7 +127,7 @@ TurnBack(s) ==
 StepBack(s) ==
   /\ Arrives("Compensated", s)
   /\ IF s > 1
-     \* Step s has been undone, so the client undoes the previous step.
+     \* Step s has been undone, so the client asks to undo the previous step.
      THEN /\ Reply(Msg("Compensated", s), "Compensate", s - 1)
           /\ UNCHANGED phase
      \* The first step has been undone, so the task ends.
@@ -176,6 +176,7 @@ FailAfter ==
   /\ Effect(attempt)
 
 \* The service undoes step s.  This is harmless if the step never took effect.
+\* If nothing changes: step s has no effect that could be undone.
 Compensate(s) ==
   /\ Arrives("Compensate", s)
   /\ effects' = [effects EXCEPT ![s] = 0]

@@ -201,11 +201,12 @@ PassOn(n, m) ==
 
 \* An acknowledgement ends the probe that it belongs to.  If it belongs to an
 \* earlier probe, only its gossip is used.
+\* If nothing changes: the probe is over, and the gossip has no news for n.
 RcvAck(n, m) ==
   /\ Arrives("Ack", n, m)
   /\ m.id.asker = n
   /\ Receive(n, m, {})
-  \* THEN: The acknowledgement ends the probe of n.
+  \* THEN: The acknowledgement ends the latest probe of n, unless that has already ended.
   \* ELSE: The acknowledgement belongs to an earlier probe, so n uses only its gossip.
   /\ probe' = [probe EXCEPT ![n] = IF IsAwaited(n, m) THEN {} ELSE @]
   /\ UNCHANGED <<up, omitted, number>>
@@ -286,6 +287,7 @@ Leave(n, t) ==
   /\ UNCHANGED number
 
 \* Member n learns that the sender has left the group.
+\* If nothing changes: the message has no news for n.
 RcvGoodbye(n, m) ==
   /\ Arrives("Goodbye", n, m)
   /\ Receive(n, m, {})

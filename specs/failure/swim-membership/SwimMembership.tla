@@ -173,6 +173,7 @@ AskOthers(o) ==
   /\ UNCHANGED <<subjectVars, view>>
 
 \* An acknowledgement, direct or relayed, ends o's probe.
+\* If nothing changes: the probe of o is already over.
 RcvAck(o, m) ==
   /\ BagIn(m, msgs)
   /\ \/ m.type = "Ack" /\ m.to = o /\ m.asker = o

@@ -242,6 +242,7 @@ CopyAgain(s) ==
 
 \* The target stores the copy and sends Ready to the directory. It does not
 \* serve the keys yet.
+\* If nothing changes: the target already has these values.
 RcvCopy(s, m) ==
   /\ up[s]
   /\ m.type = "Copy" /\ m.to = s

@@ -183,6 +183,7 @@ Publish(n) ==
 
 \* The store raises the fence and sends the data to the new owner. No older
 \* owner can write after this step, so the copy misses no write.
+\* If nothing changes: the fence is already at the epoch of this request.
 RcvLoad(m) ==
   /\ m.type = "Load"
   /\ ~ IsFenced(m)
@@ -216,7 +217,7 @@ ConfirmRead(m) ==
   /\ UNCHANGED <<assigned, stored, applied, serverVars, clientVars>>
 
 \* The store rejects a request whose epoch is below the fence, and names the
-\* newer owner.
+\* newer assignment.
 Refuse(m) ==
   /\ m.type \in {"Load", "Access"}
   /\ IsFenced(m)
@@ -261,6 +262,7 @@ Forward(s, m) ==
   /\ UNCHANGED <<assigned, storeVars, serverVars, clientVars>>
 
 \* Server s updates its cache before it acknowledges a write to the client.
+\* If nothing changes: the cache of s already has this write or a later one.
 RcvWritten(s, m) ==
   /\ Serves(s)
   /\ m.type = "Written" /\ m.to = s
@@ -278,7 +280,8 @@ RcvConfirmed(s, m) ==
   /\ Send(Answer(s, m.client, m.number, cache[s]))
   /\ UNCHANGED <<assigned, storeVars, serverVars, clientVars>>
 
-\* Server s learns of a newer owner from the store, and forgets its cache.
+\* Server s learns of a newer assignment from the store, and becomes idle with
+\* an empty cache.
 StepDown(s, m) ==
   /\ IsUp(s)
   /\ m.type = "Fenced" /\ m.to = s
@@ -332,8 +335,8 @@ Retry(c) ==
   /\ \E op \in asked[c] : Send(Request(c, route[c], number[c], op))
   /\ UNCHANGED <<assigned, storeVars, serverVars, clientVars>>
 
-\* Client c learns of a newer owner and resends its pending operation, if any,
-\* to that owner.
+\* Client c learns of a newer assignment and resends its pending operation, if
+\* any, to the owner in it.
 Reroute(c, m) ==
   /\ m.type \in {"Moved", "Assigned"} /\ m.to = c
   /\ m.epoch > route[c].epoch

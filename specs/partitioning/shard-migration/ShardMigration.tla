@@ -309,6 +309,7 @@ Join(s, m) ==
 Newest(own, item) == IF item.version > own.version THEN item ELSE own
 
 \* The recipient keeps the newer version of the key, and confirms the copy.
+\* If nothing changes: the recipient already has this version or a later one.
 RcvCopy(s, m) ==
   /\ Gets(s, m, "Copy") /\ IsCurrent(s, m)
   /\ role[s] = "recipient"
@@ -417,7 +418,7 @@ Retry(c) ==
   /\ \E op \in asked[c] : Send(Request(c, route[c].owner, number[c], op))
   /\ UNCHANGED <<storeVars, clientVars>>
 
-\* Client c learns of a newer owner, and sends its pending operation there.
+\* Client c learns of a newer route, and sends any pending operation along it.
 Reroute(c, m) ==
   /\ m.type = "Moved" /\ m.to = c
   /\ m.route.epoch > route[c].epoch

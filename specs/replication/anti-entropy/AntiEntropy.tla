@@ -162,6 +162,7 @@ RcvDigest(r, m) ==
 
 \* Replica r merges a delta into its store.  The delta may be late, so some of
 \* its versions can be older than those in the store.
+\* If nothing changes: the delta has no newer version.
 RcvDelta(r, m) ==
   /\ m \in msgs
   /\ m.type = "Delta"

@@ -212,8 +212,7 @@ Extend(s, request) ==
 
 IsNew(s, request) == request \notin Elements(hist[s])
 
-\* The head appends an update to its history, unless the history already
-\* contains it.
+\* The head appends an update that its history does not contain yet.
 RcvRequest(s, m) ==
   /\ m \in msgs
   /\ m.type = "Request"
@@ -278,7 +277,8 @@ RcvOldUpdate(s, m) ==
   /\ UNCHANGED <<masterVars, serverVars, clientVars>>
   /\ Send(Acks(s, acked[s]))
 
-\* Server s learns that a tail has more updates, and tells its predecessor.
+\* Server s learns that a tail has more updates. Unless s is the head, it tells
+\* its predecessor.
 RcvAck(s, m) ==
   /\ m \in msgs
   /\ m.type = "Ack"
@@ -308,7 +308,7 @@ AckedIn(l, s) == IF IsTail(l, s) THEN Len(hist[s]) ELSE acked[s]
 StatusInChain(s) == status[s]
 
 \* Server s adopts a newer layout.  Its successor may have changed, so s resends
-\* all unacknowledged updates.
+\* any unacknowledged updates.
 RcvLayout(s, m) ==
   /\ m \in msgs
   /\ m.type = "Layout"

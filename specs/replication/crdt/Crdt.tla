@@ -166,6 +166,7 @@ SendState(r, s) ==
 
 \* Replica r merges a received state into its own.  The message may be stale or
 \* a duplicate.
+\* If nothing changes: r already has all that the message contains.
 Merge(r, m) ==
   /\ m \in msgs
   /\ m.to = r

@@ -322,7 +322,9 @@ Truncate(n, m) ==
          /\ commit' = [commit EXCEPT ![n] = Min({@, keep})]
   /\ UNCHANGED <<view, up, msgs>>
 
-\* Node n adopts the sender's view, appends the new entries, and confirms them.
+\* Node n adopts the sender's view, appends any new entries, and confirms its
+\* log.
+\* If nothing changes: n already has this view and these entries.
 RcvEntries(n, m) ==
   /\ up[n]
   /\ m.type = "Entries" /\ m.to = n

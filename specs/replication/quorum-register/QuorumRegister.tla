@@ -227,6 +227,7 @@ RcvQuery(r, m) ==
 
 \* Replica r stores the version if it is newer than its own, and acknowledges it
 \* in any case.
+\* If nothing changes: r already has this version or a newer one.
 RcvStore(r, m) ==
   /\ m \in msgs
   /\ m.type = "Store"

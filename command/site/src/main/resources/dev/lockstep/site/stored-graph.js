@@ -7,7 +7,7 @@ function decodePosition(json, values = new Values(json)) {
     args: call.args.map((index) => values.get(index)),
     message: call.message === null ? null : values.get(call.message),
   });
-  const [urgent, background, requests, facts] = values.get(json.plan).parts;
+  const [urgent, background, requests, facts, stages] = values.get(json.plan).parts;
   const ids = (list) => list.parts.map((id) => unquoted(id.text));
   return {
     state: json.state.map((index) => values.get(index)),
@@ -18,7 +18,7 @@ function decodePosition(json, values = new Values(json)) {
     refused: json.refused.map(decodeCall),
     violated: json.violated,
     reasons: json.reasons,
-    plan: { urgent: ids(urgent), background: ids(background), requests: ids(requests), facts: facts.parts },
+    plan: { urgent: ids(urgent), background: ids(background), requests: ids(requests), facts: facts.parts, stages: stages.parts.map(({ text }) => text === "TRUE") },
   };
 }
 

@@ -355,6 +355,50 @@ final class PlaygroundBrowserTest {
   }
 
   @Test
+  void a_state_without_a_step_is_a_deadlock_unless_the_configuration_allows_it() throws Exception {
+    Files.writeString(
+        directory.resolve("Once.tla"),
+        """
+        ---- MODULE Once ----
+        VARIABLE done
+        Init == done = FALSE
+        Finish == ~ done /\\ done' = TRUE
+        Next == Finish
+        Typed == done \\in BOOLEAN
+        ====
+        """);
+    for (boolean isChecked : List.of(true, false)) {
+      String config =
+          "INIT Init NEXT Next INVARIANT Typed CHECK_DEADLOCK " + (isChecked ? "TRUE" : "FALSE");
+      explore(
+          Exploration.ofSpec(new SpecSource("Once", List.of(directory), "Once.cfg", config)),
+          () -> {
+            click("[data-action=Finish]");
+
+            assertThat(text(".play-verdict")).isEqualTo(isChecked ? "Deadlock" : "Properties hold");
+            assertThat(text(".play-caption"))
+                .contains(isChecked ? "~ done" : "No step can change this state.");
+          });
+    }
+  }
+
+  @Test
+  void play_names_the_crashed_node_that_it_waits_for_and_goes_on_after_its_restart()
+      throws Exception {
+    explore(
+        playground("saga", "run"),
+        () -> {
+          take("orchestrator Crash");
+          play("Play", "waiting");
+          assertThat(text(".play-caption")).contains("orchestrator is down", "“Restart”");
+
+          take("orchestrator Restart");
+          find(".play[aria-busy=false][data-play=waiting] .play-news .good");
+          assertThat(text(".play-caption")).contains("Play has reached its goal");
+        });
+  }
+
+  @Test
   void a_clean_stop_does_not_look_like_a_crash() throws Exception {
     Files.writeString(
         directory.resolve("Lamp.tla"),

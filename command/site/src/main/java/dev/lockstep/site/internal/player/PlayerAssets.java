@@ -24,6 +24,7 @@ public final class PlayerAssets {
           "controls.js",
           "exercise.js",
           "scheduler.js",
+          "progress.js",
           "autoplay.js",
           "network-map.js",
           "announcements.js",

@@ -89,6 +89,10 @@ final class Call {
     return kind == ActionKind.LOSS;
   }
 
+  boolean isCrash() {
+    return kind == ActionKind.CRASH;
+  }
+
   /** Returns whether the action ends a fault. */
   boolean isRepair() {
     return kind == ActionKind.REPAIR;

@@ -29,6 +29,12 @@ final class Captions {
   /** The beginning of a caption that is about the action, because its branch has no comment. */
   static final String GENERAL = "In general: ";
 
+  /** The beginning of the caption of a step that changes at most the network. */
+  static final String NO_CHANGE = "Nothing changes";
+
+  /** Matches a comment that is written for a step without effect. */
+  private static final Pattern DISCARDING = Pattern.compile("\\b(ignores|discards|drops)\\b");
+
   private static final String REASON = "If false: ";
 
   /** Matches a line with a comment. The groups are the code and the comment. */
@@ -79,6 +85,34 @@ final class Captions {
     List<Part> taken = isTraced ? spec.branches(from, step.action(), step.target()) : List.of();
     return known.computeIfAbsent(
         List.of(step.action().name(), taken), key -> caption(action, all, taken));
+  }
+
+  /** Returns the caption of a step that leaves the state as it is. */
+  String ofIdleStep(String action) {
+    return NO_CHANGE
+        + definitions.reasonForNoChange(action).map(reason -> ", because " + reason).orElse(".");
+  }
+
+  /**
+   * Returns the caption of a step that only removes its message from the network. Most comments
+   * describe the effect of a timely message, so they would be false here.
+   */
+  String ofConsumingStep(String action, SpecState from, SpecStep step) throws SpecException {
+    String comment = of(action, from, step).orElseGet(() -> definitions.comment(action));
+    return ofIdleStep(action)
+        + " "
+        + (DISCARDING.matcher(comment).find() ? comment : "The message only leaves the network.");
+  }
+
+  /**
+   * Returns the caption of a step that only sends messages. That is all that many actions do, so
+   * the usual caption stays unless the action's comment gives a reason for a step without effect.
+   */
+  Optional<String> ofSendingStep(String action, SpecState from, SpecStep step)
+      throws SpecException {
+    return definitions.reasonForNoChange(action).isPresent()
+        ? Optional.of(ofIdleStep(action) + " The step only sends a reply.")
+        : of(action, from, step);
   }
 
   private Optional<String> caption(String action, List<Part> all, List<Part> taken) {

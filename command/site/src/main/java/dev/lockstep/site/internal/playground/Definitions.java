@@ -36,6 +36,7 @@ final class Definitions {
       Pattern.compile("[^=]*==\\s*((?:\\(\\*.*?\\*\\)\\s*)++)", Pattern.DOTALL);
 
   private final Map<String, String> byName = new HashMap<>();
+  private final Map<String, List<String>> commentsByName = new HashMap<>();
   private final List<String> modules;
 
   /** Reads the root module of {@code source} and the modules that it extends. */
@@ -63,6 +64,20 @@ final class Definitions {
    * box at the start of its body, and a comment above it then introduces a whole section.
    */
   String comment(String name) {
+    return commentParts(name).getFirst().strip();
+  }
+
+  /** Returns the reason that an action's comment gives for its steps without effect. */
+  Optional<String> reasonForNoChange(String name) {
+    return commentParts(name).stream().skip(1).findFirst();
+  }
+
+  private List<String> commentParts(String name) {
+    return commentsByName.computeIfAbsent(
+        name, added -> List.of(wholeComment(name).split("If nothing changes: ", 2)));
+  }
+
+  private String wholeComment(String name) {
     List<String> above =
         byName.getOrDefault(name, "").lines().takeWhile(Definitions::isComment).toList();
     Matcher opening = OPENING_COMMENT.matcher(formula(name));

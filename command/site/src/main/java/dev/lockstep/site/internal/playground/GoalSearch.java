@@ -97,17 +97,23 @@ final class GoalSearch {
     }
   }
 
-  /** Returns the number of stages that a run has passed after one more step. */
+  /**
+   * Returns the number of stages that a run has passed after one more step. A stage that names no
+   * action needs no step of its own.
+   */
   int passedAfter(int stages, Choices.Edge edge) throws SpecException {
-    if (stages == goal.size()) {
-      return stages;
-    }
-    JsonNode step = goal.get(stages).path("step");
     String action = edge.step().call().action().name();
-    boolean passes =
-        (step.isMissingNode() || List.of(step.asText().split("\\|")).contains(action))
-            && playground.spec().holds(Rules.stageName(stages), edge.target());
-    return passes ? stages + 1 : stages;
+    int passed = stages;
+    for (; passed < goal.size(); passed++) {
+      JsonNode step = goal.get(passed).path("step");
+      boolean fits =
+          step.isMissingNode()
+              || (passed == stages && List.of(step.asText().split("\\|")).contains(action));
+      if (!fits || !playground.spec().holds(Rules.stageName(passed), edge.target())) {
+        break;
+      }
+    }
+    return passed;
   }
 
   private static int cost(Step step, Rules.Plan plan) {

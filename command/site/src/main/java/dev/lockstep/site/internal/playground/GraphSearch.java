@@ -49,9 +49,12 @@ final class GraphSearch {
   /** For this much of the budget, one state with a node cut off is stored. */
   private static final int WORK_PER_STATE_AFTER_CUT = 200;
 
+  /** For this much of the budget, one state after a crash is stored. */
+  private static final int WORK_PER_STATE_AFTER_CRASH = 300;
+
   /**
-   * The level of the normal run, a solution and the runs after a cut. A negative level is exempt
-   * from the budget.
+   * The level of the normal run, a solution and the runs after a cut or a crash. A negative level
+   * is exempt from the budget.
    */
   private static final int LEVEL_OF_RUN = -1;
 
@@ -122,6 +125,11 @@ final class GraphSearch {
           .states(toGoal, (int) (budget / WORK_PER_STATE_AFTER_CUT))
           .forEach(state -> offer(node(state), new Rank(LEVEL_OF_RUN, 0)));
     }
+    if (playground.isUnbounded()) {
+      new CrashSearch(playground, (int) (budget / WORK_PER_STATE_AFTER_CRASH))
+          .states(toGoal)
+          .forEach(state -> offer(node(state), new Rank(LEVEL_OF_RUN, 0)));
+    }
     playground.initialStates().forEach(state -> offer(node(state), new Rank(0, 0)));
     while (!waiting.isEmpty() && (work < budget || waiting.element().rank().level() < 0)) {
       Node node = waiting.remove().node();
@@ -170,7 +178,7 @@ final class GraphSearch {
     node.number = visited.size();
     visited.add(node);
     Rules.Plan plan = playground.rules().plan(playground.spec(), node.state, choices.possible());
-    node.plan = plan.value();
+    node.plan = playground.valueOf(plan, node.state);
     List<Arc> arcs = new ArrayList<>();
     for (Choices.Edge edge : choices.possible()) {
       Move move = move(edge.step(), properties.violatedBy(node.state, edge.target()));

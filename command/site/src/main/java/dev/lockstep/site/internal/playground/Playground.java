@@ -337,8 +337,17 @@ public final class Playground implements AutoCloseable {
       var part = ((InspectableSpec) spec).explainer().falsePart(name, List.of(state));
       part.ifPresent(one -> FalseConjuncts.lines(one, "").forEach(json.withArray("reasons")::add));
     }
-    json.put("plan", values.indexOf(rules().plan(spec, state, choices.possible()).value()));
+    json.put("plan", values.indexOf(valueOf(rules().plan(spec, state, choices.possible()), state)));
     return Json.withValues(json, values);
+  }
+
+  /** Returns a plan as the page reads it, with the stages whose formulas hold in its state. */
+  TlaValue valueOf(Rules.Plan plan, SpecState state) throws SpecException {
+    List<TlaValue> stages = new ArrayList<>();
+    for (int stage = 0; stage < goal().size(); stage++) {
+      stages.add(TlaValue.of(spec.holds(Rules.stageName(stage), state)));
+    }
+    return plan.value(TlaValue.sequence(stages));
   }
 
   SpecState start(List<String> path) throws UnknownPathException {
@@ -361,6 +370,11 @@ public final class Playground implements AutoCloseable {
 
   List<Choices.Edge> possible(SpecState state) throws SpecException {
     return finder.possible(state);
+  }
+
+  /** Returns the step of an edge with its caption, which {@link #possible} leaves out. */
+  Step captioned(SpecState state, Choices.Edge edge) throws SpecException {
+    return finder.captioned(state, edge);
   }
 
   boolean crosses(Step step, String node) {
@@ -395,11 +409,18 @@ public final class Playground implements AutoCloseable {
             .put("complete", true)
             .put("guessesActors", settings.diagram().isEmpty())
             .put("hasNormalRun", origin != null && origin.play().normalRun().isPresent())
-            .put("initialStates", initial.size());
+            .put("initialStates", initial.size())
+            // The catalog's playgrounds may end, and their bounds are not the protocol's fault.
+            .put(
+                "checksDeadlock",
+                origin == null
+                    && settings.mode() != Mode.BOUNDED
+                    && Configuration.of(source).checksDeadlock());
     if (!goal().isEmpty()) {
       json.putObject("goal")
           .put("title", requireNonNull(origin).entry().title())
-          .put("pauses", !isUnbounded());
+          .put("pauses", !isUnbounded())
+          .set("stages", goal());
     }
     spec.variables().forEach(json.putArray("variables")::add);
     json.set("settings", view);

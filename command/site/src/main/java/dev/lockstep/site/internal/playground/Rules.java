@@ -49,8 +49,9 @@ record Rules(JsonNode json) {
       return Stream.of(urgent, background, requests).anyMatch(ids -> ids.contains(step.id()));
     }
 
-    TlaValue value() {
-      return TlaValue.sequence(List.of(value(urgent), value(background), value(requests), facts));
+    TlaValue value(TlaValue stages) {
+      return TlaValue.sequence(
+          List.of(value(urgent), value(background), value(requests), facts, stages));
     }
 
     private static TlaValue value(List<String> ids) {

@@ -109,6 +109,11 @@ final class StepFinder {
     return new Search(state).withObstacles();
   }
 
+  /** Returns the step of an edge from a state, with its caption. */
+  Step captioned(SpecState state, Choices.Edge edge) throws SpecException {
+    return new Search(state).withCaption(edge);
+  }
+
   private String explained(String sentence, String definition) {
     return (sentence + " " + definitions.comment(definition)).strip();
   }
@@ -304,11 +309,31 @@ final class StepFinder {
 
     private Step withCaption(Choices.Edge edge) throws SpecException {
       Step step = edge.step();
+      String action = step.call().action().name();
       if (step.isIdle()) {
-        return step;
+        return step.withCaption(Optional.of(captions.ofIdleStep(action)));
       }
       SpecStep taken = Objects.requireNonNull(origins.get(step.id()));
-      return step.withCaption(captions.of(step.call().action().name(), state, taken));
+      if (step.call().isFault() || !changesOnlyNetwork(edge.target())) {
+        return step.withCaption(captions.of(action, state, taken));
+      }
+      SortedMap<TlaValue, Integer> after = roles.messages(edge.target().values());
+      boolean onlyConsumes =
+          step.call().message().isPresent()
+              && !after.equals(inFlight)
+              && after.entrySet().stream()
+                  .allMatch(each -> each.getValue() <= inFlight.getOrDefault(each.getKey(), 0));
+      return step.withCaption(
+          onlyConsumes
+              ? Optional.of(captions.ofConsumingStep(action, state, taken))
+              : captions.ofSendingStep(action, state, taken));
+    }
+
+    /** Returns whether a state differs only in the declared network. A guess would not be safe. */
+    private boolean changesOnlyNetwork(SpecState target) {
+      String network = diagram.map(Diagram::network).orElse("");
+      return spec.variables().stream()
+          .allMatch(name -> name.equals(network) || state.agreesOn(name, target));
     }
 
     private List<Guards.Attempt> protocolAttempts(Predicate<ActionCall> isTaken) {

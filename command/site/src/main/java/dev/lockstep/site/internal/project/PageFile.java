@@ -220,13 +220,14 @@ public record PageFile(
 
   private static JsonNode goal(Entry playground, JsonNode rules) {
     for (Entry stage : playground.list("goal", stage -> stage)) {
-      stage.allow("step", "if", "shows");
-      String headline = stage.optionalText("shows");
-      if (!headline.isEmpty()
-          && rules.findValuesAsText("say").stream()
-              .noneMatch(say -> say.startsWith(headline + ":"))) {
-        throw stage.error(
-            "no rule of \"play\" has a sentence that begins with \"%s:\"".formatted(headline));
+      stage.allow("step", "if", "shows", "unless");
+      for (String headline : List.of(stage.optionalText("shows"), stage.optionalText("unless"))) {
+        if (!headline.isEmpty()
+            && rules.findValuesAsText("say").stream()
+                .noneMatch(say -> say.startsWith(headline + ":"))) {
+          throw stage.error(
+              "no rule of \"play\" has a sentence that begins with \"%s:\"".formatted(headline));
+        }
       }
     }
     return playground.json.path("goal");

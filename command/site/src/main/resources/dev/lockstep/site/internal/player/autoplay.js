@@ -10,6 +10,7 @@ class Autoplay extends Play {
   constructor(player) {
     super(player.game, player.map);
     this.player = player;
+    this.progress = new Progress(this, player.announcements);
     this.toggle = playButton("Play", () => (this.isOn ? player.run(() => this.pause()) : this.start(false)), "primary play-toggle");
     this.request = player.about.play.requests && playButton("Send a request", () => this.start(true));
     this.speed = h("select", { "aria-label": "Speed" }, [0.5, 1, 2, 8].map((value) => h("option", { value, selected: value === 1 }, value + "×")));
@@ -77,10 +78,6 @@ class Autoplay extends Play {
     if (this.followsScript && at > 0) {
       return this.script[at - 1].comment.replaceAll("`", "") + (at === this.script.length ? " The normal run ends here." : "");
     }
-    if (this.headsForGoal && at > 0) {
-      return `${this.isAtGoal ? "Play has reached its goal" : "Play is heading for its goal"}: “${this.goal.title}”.`;
-    }
-    const isWaiting = this.player.element.dataset.play === "waiting" && this.game.position.steps.some((step) => rankOf(step) === 0);
-    return isWaiting ? "Play is waiting for you. Choose a step, and it goes on from there." : "";
+    return this.progress.describe();
   }
 }

@@ -3,6 +3,9 @@
 /** The smallest scale of the cards, at which their text is still legible. Cards that do not fit even then scroll. */
 const MIN_ZOOM = 0.75;
 
+/** The number of false guards that the caption of a deadlock shows. "Steps that are not possible now" lists all. */
+const MAX_GUARDS_OF_DEADLOCK = 6;
+
 function playButton(label, onclick, style = "") {
   return h("button", { type: "button", class: style, onclick }, label);
 }
@@ -391,10 +394,11 @@ class Player {
     if (this.initial) {
       this.initial.value = initial + 1;
     }
-    const isViolated = this.firstViolation() >= 0;
-    const violated = position.violated.length ? "Violated" : "Violated earlier";
+    const isStuck = isDeadlock(this.about, position);
+    const isViolated = isStuck || this.firstViolation() >= 0;
+    const violated = isStuck ? "Deadlock" : position.violated.length ? "Violated" : "Violated earlier";
     const { headline } = this.announcements;
-    this.verdict.hidden = (this.propertyRows.length === 0 && !headline) || Boolean(position.problem && !isViolated);
+    this.verdict.hidden = (this.propertyRows.length === 0 && !headline && !isStuck) || Boolean(position.problem && !isViolated);
     this.verdict.className = "play-verdict " + (isViolated ? "bad" : this.exercise || headline ? "unsure" : "good");
     this.verdict.textContent = this.exercise
       ? "Broken version" + (isViolated ? ": " + violated.toLowerCase() : "")
@@ -574,7 +578,7 @@ class Player {
   describePosition() {
     const { position, lastStep, at, path } = this.game;
     const parts = lastStep
-      ? this.describeStep(lastStep, `${at}. `, lastStep.idle ? "nothing changed" : "")
+      ? this.describeStep(lastStep, `${at}. `, "")
       : position.problem ? [] : [h("p", {}, h("strong", {}, this.exercise ? "Choose a step. " : "Press Play, or choose a step. "), "You decide what happens next, and the spec decides what is possible."),
         this.board.querySelector(".beyond") ? h("p", { class: "play-meaning" }, "A dashed button is a step that you cannot take here. Press it to see why.") : null];
     let tone = "";
@@ -585,8 +589,13 @@ class Player {
     if (lastStep?.message && !lastStep.fault && !lastStep.idle && this.isFirstReceipt(at) && this.game.moves[at].messages.includes(textOf(lastStep.message))) {
       add("", "The message stays in the network, which may deliver it again.");
     }
-    if (this.autoplay.describe()) {
-      add("", h("em", {}, this.autoplay.describe()));
+    const repeated = lastStep?.idle ? path.lastIndexOf(lastStep.id, at - 1) : -1;
+    if (repeated > 0) {
+      add("", `This step repeats step ${repeated}. All that it would store or send is already there.`);
+    }
+    const progress = this.autoplay.describe();
+    if (progress) {
+      add("", h("em", {}, progress));
     }
     if (lastStep?.why) {
       add("unsure", lastStep.why);
@@ -609,6 +618,9 @@ class Player {
     if (position.problem) {
       tone = "bad";
       parts.push(h("p", { class: "play-error" }, position.problem));
+    } else if (isDeadlock(this.about, position)) {
+      add("bad", h("strong", {}, "Deadlock: the spec allows no step in this state. "), "If it may end here, add CHECK_DEADLOCK FALSE to its configuration.");
+      parts.push(...guardsOf(position.refused.slice(0, MAX_GUARDS_OF_DEADLOCK)));
     } else if (!names && !position.steps.some((step) => rankOf(step) === 0)) {
       const isBounded = position.steps.some((step) => rankOf(step) === 2);
       add(tone, isBounded ? "This model ends here, although the protocol could go on." : "No step can change this state.", at > 0 ? " Undo a step to try another run." : "");

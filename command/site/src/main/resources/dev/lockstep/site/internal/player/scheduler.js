@@ -21,6 +21,8 @@ const MAX_MAP_NODES = 8;
 class Links {
   cut = new Set();
   nodes = [];
+  /** The names of the cards whose nodes are down. */
+  down = [];
   /** The run, which Play sets. */
   game = null;
 
@@ -39,6 +41,7 @@ class Links {
     const endpoints = [...view.network.routes.values()].flatMap(({ from, to }) => [from, to]);
     const names = view.nodes(state).filter((name) => cards.get(name).values.size > 0 || view.layout.known.has(name) || endpoints.includes(name));
     this.view = view;
+    this.down = names.filter((name) => view.layout.isDown(cards.get(name), view.layout.forms(cards.get(name))));
     this.nodes = names.length < 2 || names.length > MAX_MAP_NODES || view.network.holders(state).length === 0 ? [] : names;
   }
 
@@ -99,10 +102,13 @@ class Links {
     return true;
   }
 
-  /** Returns whether the links that an instance of a rule names are all cut. They lead from one node to another, or to a set of others. */
-  severs([one, others]) {
-    const ends = others.parts ?? [others];
-    return ends.length > 0 && ends.every((other) => this.isCut(plainText(one), plainText(other)));
+  /**
+   * Returns whether the links that an instance of a rule names are all cut, or end at one of the nodes `silent`. They lead from one node to
+   * another, or to a set of others.
+   */
+  severs([one, others], silent = []) {
+    const links = (others.parts ?? [others]).map((other) => [plainText(one), plainText(other)]);
+    return links.length > 0 && links.every((ends) => this.isCut(...ends) || ends.some((end) => silent.includes(end)));
   }
 }
 
@@ -130,20 +136,21 @@ class Scheduler {
       (step) => [-overdue(step), Number(!position.plan.urgent.includes(step.id)), takenHere.filter((move) => move.step.id === step.id).length]);
   }
 
-  /** Returns the steps that are due because a node cannot hear another. The spec does not know of the cut links. */
+  /** Returns the steps that are due because a node cannot hear another. It cannot tell a cut link from a node that is down. */
   timeouts() {
     const { position } = this.game;
     return instancesOf(this.about, position, "timeout")
       .map(({ rule, args, cut }) => (rule.cut ? { rule, args, cut } : { rule, args: args.slice(0, -1), cut: [args[0], args.at(-1)] }))
-      .filter(({ cut }) => this.network.severs(cut))
+      .filter(({ cut }) => this.network.severs(cut, this.network.down))
       .flatMap(({ rule, args }) => position.steps.filter((step) => step.status !== "bound" && !step.idle && isStepOf(rule, args, step)));
   }
 
-  /** Returns a request of the kind that has been sent least often, or undefined if none is possible. */
+  /** Returns a request, or undefined if none is possible. The actions take turns, and so do the arguments of each. */
   request() {
     const { position, moves, at } = this.game;
+    const sent = (member, value) => moves.slice(1, at + 1).filter((move) => move.step[member] === value).length;
     return this.best(this.steps(position.plan.requests).filter((step) => !this.network.blocks(step)),
-      ({ action }) => [moves.slice(1, at + 1).filter((move) => move.step.action === action).length, this.about.play.requests.indexOf(action)]);
+      ({ action, id }) => [sent("action", action), this.about.play.requests.indexOf(action), sent("id", id)]);
   }
 
   steps(ids) {
@@ -170,6 +177,8 @@ class Play {
     this.isOn = false;
     // The steps of the normal run, once the reader has asked for it.
     this.script = [];
+    // The position in which Play paused because it had taken MAX_UNATTENDED_STEPS steps.
+    this.tiredAt = null;
   }
 
   /** Returns whether all steps so far are those of the normal run. */
@@ -223,6 +232,7 @@ class Play {
       return other?.status === "possible" ? this.take(other) : undefined;
     }
     this.wantsRequest &&= !isRequest;
+    this.tiredAt = this.stepsLeft === 1 ? game.position : null;
     const isFirstViolation = game.moves.findIndex(({ position }) => position.violated.length > 0) === game.at;
     const isNotable = this.headsForGoal ? this.isAtGoal && this.goal.pauses : isFirstViolation || (this.followsScript && game.at === this.script.length);
     if (--this.stepsLeft === 0 || isNotable) {

@@ -121,8 +121,8 @@ class Wording {
   /** Returns what a step does. Parameters such as `i` and `m.from` are replaced where their values are short. */
   meaning(step) {
     const { parameters, meaning } = this.action(step);
-    // The comment describes the real action, which would contradict a step that changes nothing or that only a twin can take.
-    const text = step.forbidden || step.idle ? "" : step.caption ?? meaning;
+    // The comment describes the real action, which would contradict a step that only a twin can take.
+    const text = step.forbidden ? "" : step.caption ?? meaning;
     const valueOf = (name, field) => {
       const argument = step.args[parameters.indexOf(name)];
       const value = field ? viewPart(argument, field) : argument;

@@ -18,9 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Presses all buttons of a playground, and checks its properties and the claims of its sentences
- * after each step. A cut link needs no step of its own: it only keeps Play from choosing some
- * steps.
+ * Presses all buttons of a playground, and checks its properties, captions and the claims of its
+ * sentences after each step. A cut link needs no step of its own: it only keeps Play from choosing
+ * some steps.
  */
 final class ButtonSearch {
 
@@ -33,6 +33,7 @@ final class ButtonSearch {
 
   private final Playground playground;
   private final Claims claims;
+  private final CaptionCheck captions;
   private final List<String> expected;
   private final Map<SpecState, TlaValue> facts = new HashMap<>();
   private final Map<SpecState, List<String>> violatedIn = new HashMap<>();
@@ -40,9 +41,10 @@ final class ButtonSearch {
   private long checked;
 
   /** Creates a search. The properties in {@code expected} may be violated. */
-  ButtonSearch(Playground playground, Claims claims, List<String> expected) {
+  ButtonSearch(Playground playground, Claims claims, CaptionCheck captions, List<String> expected) {
     this.playground = playground;
     this.claims = claims;
+    this.captions = captions;
     this.expected = expected;
   }
 
@@ -159,6 +161,7 @@ final class ButtonSearch {
     violated.removeAll(expected);
     violated.forEach(name -> note(name + " is violated", run));
     claims.refutedBy(factsOf(from), factsOf(edge.target())).forEach(problem -> note(problem, run));
+    captions.check(from, edge);
     return run;
   }
 

@@ -142,6 +142,22 @@ final class CaptionsTest {
                 + " in this term.");
   }
 
+  @Test
+  void a_late_acknowledgement_and_a_repeated_request_say_that_nothing_changes() throws Exception {
+    Set<String> captions = new TreeSet<>();
+    for (String protocol : List.of("swim-membership", "shard-handoff")) {
+      walk(protocol, (from, edge) -> edge.step().caption().ifPresent(captions::add));
+    }
+
+    assertThat(captions)
+        .as("seed %d", SEED)
+        .contains(
+            "Nothing changes, because the probe of o is already over. The message only leaves the"
+                + " network.",
+            "Nothing changes, because the fence is already at the epoch of this request. The step"
+                + " only sends a reply.");
+  }
+
   @ParameterizedTest
   @MethodSource("protocols")
   @Tag("long")

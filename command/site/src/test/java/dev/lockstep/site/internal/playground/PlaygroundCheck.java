@@ -12,10 +12,12 @@ import dev.lockstep.value.TlaValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,8 +30,14 @@ final class PlaygroundCheck {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The times at which a node of the first playground is cut off, on the way to its goal. */
+  /**
+   * The times at which a node of the first playground is cut off or crashes, on the way to its
+   * goal.
+   */
   private static final List<Double> MOMENTS = List.of(0.0, 0.3, 0.6, 1.0);
+
+  /** The goal, and the obstacles in {@code progress.js} that the reader cannot remove. */
+  private static final List<String> ENDS_AFTER_CRASH = List.of("goal", "outcome", "down", "stage");
 
   private final Catalog catalog;
   private final SpecFiles files;
@@ -64,7 +72,7 @@ final class PlaygroundCheck {
     return problems;
   }
 
-  /** Returns a line for each playground and each cut that says what was checked. */
+  /** Returns a line for each playground, cut, crash and caption that says what was checked. */
   List<String> report() {
     return report;
   }
@@ -103,7 +111,8 @@ final class PlaygroundCheck {
     if (!runs.cuts().isEmpty() && !page.rules().has("assumes")) {
       found.add("the page has a map, but does not say what the protocol assumes of its links");
     }
-    ButtonSearch search = new ButtonSearch(playground, claims, page.violates());
+    CaptionCheck captions = new CaptionCheck(playground, files.protocol().diagram());
+    ButtonSearch search = new ButtonSearch(playground, claims, captions, page.violates());
     search.follow(toGoal);
     report.add("%s: Play takes %s".formatted(name, ButtonSearch.describe(toGoal)));
     for (ScriptedReader.Cut cut : runs.cuts()) {
@@ -126,13 +135,38 @@ final class PlaygroundCheck {
         found.add("the page does not announce that " + cut.node() + " is cut off");
       }
     }
+    for (ScriptedReader.Crash crash : runs.crashes()) {
+      search.follow(reader.stepsOf(crash.path()));
+      report.add(name + ": " + crash);
+      problemOf(crash, playground.isUnbounded()).ifPresent(found::add);
+    }
     boolean isExhausted = search.exhaust(steps / 2);
     if (!isExhausted) {
       search.walk(toGoal, steps, new Random(seed));
     }
     report.add(name + (isExhausted ? ": all states are checked" : ": walks are checked"));
+    captions.report().forEach(line -> report.add(name + ": " + line));
+    found.addAll(captions.problems());
     found.addAll(search.problems());
     found.forEach(problem -> problems.add(name + ": " + problem));
+  }
+
+  /**
+   * Returns what is wrong with a run after a crash.
+   *
+   * @param mustEnd whether the run must reach the goal, or else have a reason that rules it out. A
+   *     playground with bounds may have a goal that needs particular faults at particular times
+   */
+  private static Optional<String> problemOf(ScriptedReader.Crash crash, boolean mustEnd) {
+    String problem = "";
+    if (crash.said().contains("")) {
+      problem = "Play stops without a word";
+    } else if (crash.end().containsAll(List.of("goal", "outcome"))) {
+      problem = "Play reaches a goal that it has ruled out";
+    } else if (mustEnd && Collections.disjoint(crash.end(), ENDS_AFTER_CRASH)) {
+      problem = "Play neither reaches the goal nor says why it cannot";
+    }
+    return problem.isEmpty() ? Optional.empty() : Optional.of(problem + " after " + crash);
   }
 
   /** Returns the actions of a run that need a message, although the page shows none for them. */

@@ -9,6 +9,7 @@ import dev.lockstep.catalog.internal.Catalog;
 import dev.lockstep.catalog.internal.Protocol;
 import dev.lockstep.catalog.internal.SpecFiles;
 import dev.lockstep.site.internal.project.PageFile;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the properties, sentences, goals and cuts of playgrounds. This needs Node.js. */
+/**
+ * Checks the properties, sentences, captions, goals, cuts and crashes of playgrounds. This needs
+ * Node.js.
+ */
 final class PlaygroundsAsModelsTest {
 
   private static final Catalog CATALOG = Catalog.of(List.of(Path.of("../..", "specs")));
@@ -95,12 +99,13 @@ final class PlaygroundsAsModelsTest {
               .put("whenever", "tmLog = 'committed'")
               .put("implies", "AllDecided");
           rules.addObject().put("as", "bad").put("say", "Unchecked:");
+          rules.addObject().put("as", "note").put("say", "Aborted:").put("if", "tmLog = 'aborted'");
           rules
               .addObject()
               .put("as", "timeout")
               .put("step", "TMAbort")
               .put("cut", "'tm', r")
-              .put("shows", "Aborted");
+              .put("shows", "Given up");
         };
 
     assertThat(problems("two-phase-commit", STEPS_OF_SAMPLE, 1, mistakes))
@@ -120,6 +125,7 @@ final class PlaygroundsAsModelsTest {
     Consumer<ObjectNode> unreachable =
         page -> {
           firstOnly(page).putArray("rules");
+          page.withObject("/playgrounds/0/goal/0").remove("unless");
           page.withArray("/playgrounds/0/goal").addObject().put("if", "~ OneDecision");
         };
 
@@ -137,10 +143,7 @@ final class PlaygroundsAsModelsTest {
         Playground playground =
             Playground.open(files, PageFile.read(CATALOG, files).playgrounds().getFirst())) {
       List<String> path = playground.pathToGoal();
-      GraphSearch search =
-          new GraphSearch(playground, List.of(), playground.statesOf(path), playground.budget());
-      Set<SpecState> stored =
-          search.visited().stream().map(node -> node.state).collect(Collectors.toSet());
+      Set<SpecState> stored = storedStates(playground);
 
       List<ScriptedReader.Cut> cuts =
           new ScriptedReader(playground)
@@ -152,6 +155,51 @@ final class PlaygroundsAsModelsTest {
         assertThat(playground.statesOf(cut.path())).as("%s", cut).allMatch(stored::contains);
       }
     }
+  }
+
+  @Test
+  @Tag("playground")
+  void the_stored_paxos_commit_commits_although_a_leader_or_an_acceptor_stays_down()
+      throws Exception {
+    try (SpecFiles files = CATALOG.extract(CATALOG.protocol("paxos-commit"));
+        Playground playground =
+            Playground.open(files, PageFile.read(CATALOG, files).playgrounds().getFirst())) {
+      String path = JSON.writeValueAsString(playground.pathToGoal());
+      Set<SpecState> stored = storedStates(playground);
+
+      List<ScriptedReader.Crash> crashes =
+          new ScriptedReader(playground)
+              .play(playground.about(), path, List.of(), folder)
+              .crashes();
+
+      assertThat(crashes)
+          .filteredOn(crash -> !crash.step().startsWith("RMCrash"))
+          .hasSize(5)
+          .allMatch(crash -> crash.advice().isEmpty() && crash.end().equals(List.of("goal")));
+      for (ScriptedReader.Crash crash : crashes) {
+        assertThat(playground.statesOf(crash.path())).as("%s", crash).allMatch(stored::contains);
+      }
+    }
+  }
+
+  @Test
+  @Tag("playground")
+  void a_run_that_ends_in_another_way_after_a_crash_needs_a_reason() throws Exception {
+    Consumer<ObjectNode> withoutReason =
+        page -> {
+          firstOnly(page);
+          page.withObject("/playgrounds/0/goal/0").remove("unless");
+        };
+
+    assertThat(problems("saga", 0, 1, withoutReason))
+        .isNotEmpty()
+        .allMatch(problem -> problem.contains("nor says why it cannot after Crash[step=Service"));
+  }
+
+  private static Set<SpecState> storedStates(Playground playground) throws SpecException {
+    List<SpecState> toGoal = playground.statesOf(playground.pathToGoal());
+    return new GraphSearch(playground, List.of(), toGoal, playground.budget())
+        .visited().stream().map(node -> node.state).collect(Collectors.toSet());
   }
 
   /** Removes all playgrounds but the first, and returns the member {@code play}. */

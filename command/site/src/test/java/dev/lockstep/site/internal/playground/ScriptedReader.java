@@ -42,8 +42,24 @@ final class ScriptedReader {
       List<String> shown,
       List<String> atEnd) {}
 
-  /** The path that Play took by itself, and the runs with a node cut off. */
-  record Runs(List<String> toGoal, List<Cut> cuts) {}
+  /**
+   * A run in which the reader has crashed a node, pressed Play, and then followed Play's advice.
+   *
+   * @param after the number of steps before the crash
+   * @param said what Play said each time that it did not go on
+   * @param advice the kinds of the obstacles that the reader has removed
+   * @param end "goal", or else the kinds of the obstacles that remain
+   */
+  record Crash(
+      String step,
+      int after,
+      List<String> path,
+      List<String> said,
+      List<String> advice,
+      List<String> end) {}
+
+  /** The path that Play took by itself, and the runs with a node cut off or crashed. */
+  record Runs(List<String> toGoal, List<Cut> cuts, List<Crash> crashes) {}
 
   private final Playground playground;
   private final Map<List<String>, SpecState> states = new HashMap<>();
@@ -54,11 +70,11 @@ final class ScriptedReader {
   }
 
   /**
-   * Plays to the goal, and then with each node cut off.
+   * Plays to the goal, and then with each node cut off and each node crashed.
    *
    * @param about the description of the playground that the page gets
    * @param pathToGoal the path that the page gets, as JSON
-   * @param moments the times of the cuts, as fractions of the way to the goal
+   * @param moments the times of the cuts and crashes, as fractions of the way to the goal
    */
   Runs play(String about, String pathToGoal, List<Double> moments, Path folder) throws Exception {
     Path errors = Files.createTempFile(folder, "errors", ".txt");
@@ -77,7 +93,10 @@ final class ScriptedReader {
               case "about" -> about;
               case "goal" -> pathToGoal;
               case "moments" -> moments.toString();
-              default -> position(List.of(line.split("\\.")));
+              default ->
+                  line.startsWith("all ")
+                      ? playground.position(List.of(line.substring(4).split("\\.")))
+                      : position(List.of(line.split("\\.")));
             });
         answers.write('\n');
         answers.flush();
@@ -128,7 +147,15 @@ final class ScriptedReader {
     List<String> resources = new ArrayList<>(List.of("/dev/lockstep/report/internal/common.js"));
     resources.addAll(ViewSettings.SCRIPTS);
     resources.add("/dev/lockstep/site/stored-graph.js");
-    for (String name : List.of("live-engine", "game", "controls", "scheduler", "announcements")) {
+    for (String name :
+        List.of(
+            "live-engine",
+            "game",
+            "wording",
+            "controls",
+            "scheduler",
+            "progress",
+            "announcements")) {
       resources.add(PLAYER + name + ".js");
     }
     resources.add("reader.js");

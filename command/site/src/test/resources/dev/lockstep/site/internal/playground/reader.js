@@ -4,6 +4,11 @@
 /** The number of steps that Play gets after a cut, and again after the request that follows it. */
 const STEPS_AFTER_CUT = 40;
 
+/** The number of steps that Play gets after a crash, and again after each piece of its advice. */
+const STEPS_AFTER_CRASH = 80;
+
+const MAX_ADVICE = 8;
+
 const answers = require("node:readline").createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 
 /** The engine of `lockstep explore`, with a pipe in place of its server. */
@@ -24,7 +29,8 @@ class Reader {
     reader.links = new Links();
     reader.links.findNodes(reader.view, reader.game.position.state);
     reader.play = new Play(reader.game, reader.links);
-    reader.story = new Story(about, null, reader.links);
+    reader.story = new Story(about, new Wording(about, (message) => reader.view.describe(message)), reader.links);
+    reader.progress = new Progress(reader.play, reader.story);
     return reader;
   }
 
@@ -51,10 +57,48 @@ class Reader {
     return this.game.path.map(String);
   }
 
+  async follow(path) {
+    await this.game.follow(path);
+    this.links.findNodes(this.view, this.game.position.state);
+  }
+
+  /** Follows a path, takes a crash, and presses Play. Wherever Play does not go on, the reader takes the step that it suggests. */
+  async crash(step, path) {
+    const { game, links, play, progress } = this;
+    links.cut.clear();
+    await this.follow([...path, step.id]);
+    const run = { step: this.story.wording.call(step), after: path.length - 1, said: [], advice: [] };
+    const isReached = () => progress.reachedAt !== undefined;
+    let isRuledOut = false;
+    const look = () => {
+      isRuledOut ||= progress.obstacles()[0]?.kind === "outcome";
+      return isReached();
+    };
+    await play.resume(false);
+    for (;;) {
+      await this.watch(STEPS_AFTER_CRASH, look);
+      if (isReached()) {
+        return { ...run, path: game.path.map(String), end: isRuledOut ? ["goal", "outcome"] : ["goal"] };
+      }
+      // The usual positions lack the steps that a bound stops.
+      game.moves[game.at].position = decodePosition(await game.source.ask("all " + pathText(game.path)));
+      run.said.push(progress.describe());
+      const obstacles = progress.obstacles();
+      const remedy = obstacles.find((obstacle) => obstacle.step);
+      if (!remedy || run.advice.length === MAX_ADVICE) {
+        return { ...run, path: game.path.map(String), end: obstacles.map(({ kind }) => kind) };
+      }
+      run.advice.push(remedy.kind);
+      await game.take(remedy.step);
+      links.findNodes(this.view, game.position.state);
+      play.stepsLeft = MAX_UNATTENDED_STEPS;
+    }
+  }
+
   /** Follows a path, cuts the links of a node, presses Play and then "Send a request", and returns what the reader has seen. */
   async cutOff(node, path) {
     const { game, links, play } = this;
-    await game.follow(path);
+    await this.follow(path);
     links.cut = new Set(links.nodes.filter((other) => other !== node).map((other) => Links.link(node, other)));
     const shown = new Set();
     const timeouts = new Set();
@@ -104,7 +148,17 @@ async function main() {
       cuts.push(await reader.cutOff(node, toGoal.slice(0, length)));
     }
   }
-  console.log(JSON.stringify({ toGoal, cuts }));
+  const crashes = [];
+  // A crash in the last step would come after the goal.
+  for (const length of new Set([opening + 1, ...lengths].map((each) => Math.max(opening, Math.min(each, toGoal.length - 1))))) {
+    const path = toGoal.slice(0, length);
+    await reader.follow(path);
+    const isFirst = reader.game.moves.every(({ step }) => step?.kind !== "crash");
+    for (const step of reader.game.position.steps.filter(({ kind, idle }) => isFirst && kind === "crash" && !idle)) {
+      crashes.push(await reader.crash(step, path));
+    }
+  }
+  console.log(JSON.stringify({ toGoal, cuts, crashes }));
 }
 
 main();
