@@ -555,6 +555,7 @@ final class PlaygroundBrowserTest {
 
       assertThat(text(".play-verdict")).isEqualTo("Violated earlier");
       assertThat(text(".play-properties")).contains("violated at step 1");
+      browser.get("about:blank");
     }
   }
 
@@ -602,6 +603,7 @@ final class PlaygroundBrowserTest {
       click("[data-action=Write]");
       click(".play-menu button:not(.idle)");
       assertThat(text(".sv-card")).contains("plain");
+      browser.get("about:blank");
     }
   }
 
