@@ -100,13 +100,13 @@ final class ArrowLayer {
         switch (arrow.fate()) {
           case RECEIVED, SENT -> new Line(arrow, x1, y1, x2, y2);
           case LOST -> new Line(arrow, x1, y1, x2 + (x1 == x2 ? side : -side) * 28, y2);
-          case UNDER_WAY -> stub(arrow, x1, y1, x2, side);
+          case UNDER_WAY, REMOVED -> stub(arrow, x1, y1, x2, side);
         };
     String style =
         switch (arrow.fate()) {
           case RECEIVED, SENT -> "arrow";
           case LOST -> "lost";
-          case UNDER_WAY -> "arrow dash";
+          case UNDER_WAY, REMOVED -> "arrow dash";
         };
     if (line.x1() == line.x2()) {
       // A message of a node to itself makes a detour, so that the lifeline does not hide it.
