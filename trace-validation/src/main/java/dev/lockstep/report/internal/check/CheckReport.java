@@ -3,6 +3,11 @@ package dev.lockstep.report.internal.check;
 import dev.lockstep.catalog.internal.Model;
 import dev.lockstep.check.internal.CheckResult;
 import dev.lockstep.check.internal.FailedCheck;
+import dev.lockstep.check.internal.FolderResult;
+import dev.lockstep.check.internal.FolderResult.Checked;
+import dev.lockstep.check.internal.FolderResult.Failed;
+import dev.lockstep.check.internal.FolderResult.Outcome;
+
 import dev.lockstep.check.internal.PinnedComparison;
 import dev.lockstep.check.internal.ProtocolCheckResult;
 import dev.lockstep.report.internal.RunsPage;
@@ -31,7 +36,7 @@ public final class CheckReport {
   }
 
   /** Returns the part of a page that shows one model under a title. */
-  public static ShownRun of(String title, CheckResult result) throws IOException {
+  private static ShownRun of(String title, CheckResult result) throws IOException {
     CheckedModel model = CheckedModel.numberedFromOne(title, result.subject());
     List<String> warnings = result.assessment().taggedWarnings();
     return withDetails(model.show(result.found(), warnings, result.reasons().get()), result);
@@ -80,6 +85,34 @@ public final class CheckReport {
       results.add(isDrawn ? withDetails(shown, result) : shown);
     }
     return results;
+  }
+
+  /** Returns the results of a folder. Those that are not as expected come first. */
+  public static List<ShownRun> of(FolderResult folder) throws IOException {
+    List<ShownRun> page = new ArrayList<>();
+    int drawn = 0;
+    for (Outcome outcome :
+        folder.outcomes().stream().sorted(Comparator.comparing(Outcome::isExpected)).toList()) {
+      String title = outcome.file().toString();
+      switch (outcome) {
+        case Failed failed ->
+            page.add(
+                new ShownRun(title, "no verdict", Verdict.INCONCLUSIVE)
+                    .listing(failed.text()));
+        case Checked checked -> {
+          CheckResult result = checked.result();
+          ShownRun shown =
+              !result.found().trace().isEmpty() && drawn++ < RunsPage.MAX_RUNS
+                  ? of(title, result)
+                  : new ShownRun(title, checked.assessment().verdict())
+                      .warnings(checked.assessment().taggedWarnings())
+                      .note(result.figures());
+          String expected = checked.isExpected() ? "As expected: " : "Not as expected: ";
+          page.add(shown.summary(expected + checked.explanation() + "."));
+        }
+      }
+    }
+    return page;
   }
 
   private static ShownRun withDetails(ShownRun shown, CheckResult result) {

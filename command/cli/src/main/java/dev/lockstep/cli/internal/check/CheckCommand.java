@@ -14,6 +14,8 @@ import dev.lockstep.catalog.internal.WalkModel;
 import dev.lockstep.check.internal.CheckResult;
 import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.check.internal.FailedCheck;
+import dev.lockstep.check.internal.FolderResult;
+import dev.lockstep.cli.internal.error.ExitCode;
 import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.check.internal.ProtocolCheckResult;
 import dev.lockstep.cli.internal.error.InputException;
@@ -264,7 +266,7 @@ public final class CheckCommand implements Callable<Integer> {
     } catch (InputException | SpecException e) {
       InputException error =
           e instanceof SpecException failure ? InputException.of(failure) : (InputException) e;
-      verdicts.add(model.orElse(subject), error);
+      verdicts.addError(model.orElse(subject), error.text());
       writeXml();
       page.writeWithoutVerdict(error.text(), output);
       throw e;
@@ -345,8 +347,8 @@ public final class CheckCommand implements Callable<Integer> {
             request.toBuilder().limits(limits()).build(),
             workers.orElseGet(CheckCommand::processors));
     print(result);
-    page.write(folder + ": " + result.total(), result::toPage, output);
-    return result.exitCode();
+    page.write(folder + ": " + result.total(), () -> CheckReport.of(result), output);
+    return result.hasError() ? ExitCode.BAD_INPUT : result.assessment().verdict().exitCode();
   }
 
   private Model model(SpecFiles files, String name) throws InputException {

@@ -1,7 +1,6 @@
 package dev.lockstep.cli.internal.check;
 
 import dev.lockstep.check.internal.CheckResult;
-import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.cli.internal.output.JUnitXml;
 import dev.lockstep.cli.internal.output.JUnitXml.Case;
@@ -60,8 +59,8 @@ final class CheckXml {
   }
 
   /** Adds the error that has ended the check. */
-  synchronized void add(String model, InputException error) {
-    cases.put(model, Case.unreadable(suite, model, error.text()));
+  synchronized void addError(String model, String text) {
+    cases.put(model, Case.unreadable(suite, model, text));
   }
 
   /** Adds a model that has no result, because the verb was terminated. */

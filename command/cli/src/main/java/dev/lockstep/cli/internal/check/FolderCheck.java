@@ -3,9 +3,11 @@ package dev.lockstep.cli.internal.check;
 import dev.lockstep.check.internal.CheckSubject;
 import dev.lockstep.check.internal.ModelChecks;
 import dev.lockstep.cli.internal.check.CheckRunner.Job;
-import dev.lockstep.cli.internal.check.FolderResult.Checked;
-import dev.lockstep.cli.internal.check.FolderResult.Failed;
-import dev.lockstep.cli.internal.check.FolderResult.Outcome;
+import dev.lockstep.check.internal.FolderResult;
+import dev.lockstep.check.internal.CheckResult;
+import dev.lockstep.check.internal.FolderResult.Checked;
+import dev.lockstep.check.internal.FolderResult.Failed;
+import dev.lockstep.check.internal.FolderResult.Outcome;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.result.ResultCode;
@@ -59,7 +61,7 @@ final class FolderCheck {
           models.add(model);
         }
       } catch (InputException e) {
-        add(new Failed(file, e));
+        add(failed(file, e));
       }
     }
   }
@@ -103,10 +105,15 @@ final class FolderCheck {
   private Outcome check(ConfigurationFile model, CheckRequest request) throws InterruptedException {
     try {
       SpecSource source = SpecSource.ofFiles(model.module(), model.file(), searchPath);
-      return new Checked(model, ModelChecks.run(CheckSubject.of(source), request));
+      CheckResult result = ModelChecks.run(CheckSubject.of(source), request);
+return new Checked(model.file(), model.module(), model.violates(), result);
     } catch (SpecException e) {
-      return new Failed(model.file(), InputException.of(e));
+      return failed(model.file(), InputException.of(e));
     }
+  }
+
+  private static Failed failed(Path file, InputException error) {
+    return new Failed(file, error.text(), error.json());
   }
 
   private static boolean needsMore(Outcome outcome) {
@@ -121,7 +128,7 @@ final class FolderCheck {
     outcomes.put(outcome.file(), outcome);
     String name = outcome.file().toString();
     switch (outcome) {
-      case Failed failed -> verdicts.add(name, failed.error());
+      case Failed failed -> verdicts.addError(name, failed.text());
       case Checked checked ->
           verdicts.add(name, checked.result().found(), checked.assessment(), checked.explanation());
     }

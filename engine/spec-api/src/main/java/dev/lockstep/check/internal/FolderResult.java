@@ -1,11 +1,8 @@
-package dev.lockstep.cli.internal.check;
+package dev.lockstep.check.internal;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.check.internal.CheckResult;
-import dev.lockstep.cli.internal.error.ExitCode;
-import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Result;
 import dev.lockstep.common.internal.result.ResultCode;
@@ -14,64 +11,58 @@ import dev.lockstep.common.internal.text.TextOutput;
 import dev.lockstep.common.internal.text.TextStyle;
 import dev.lockstep.common.internal.text.TextTable;
 import dev.lockstep.common.internal.text.WarningPrinter;
-import dev.lockstep.report.internal.RunsPage;
-import dev.lockstep.report.internal.ShownRun;
-import dev.lockstep.report.internal.check.CheckReport;
 import dev.lockstep.tlc.Verdict;
 import dev.lockstep.tlc.internal.result.Conclusion;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The result of checking the configurations in a folder.
+ * The result of checking the configurations in a folder. Instances are thread-safe.
  *
  * @param slow the configurations that were left out
  */
-record FolderResult(List<Outcome> outcomes, List<Path> slow) implements Result {
+public record FolderResult(List<Outcome> outcomes, List<Path> slow) implements Result {
 
   /** The outcome for one configuration. */
-  sealed interface Outcome {
+  public sealed interface Outcome {
     Path file();
 
     /** Returns the verdict, which is <i>holds</i> if the model has the expected result. */
     Assessment assessment();
+
+    default boolean isExpected() {
+      return assessment().verdict() == Verdict.HOLDS;
+    }
   }
 
-  /** A model that cannot be loaded or evaluated. */
-  record Failed(Path file, InputException error) implements Outcome {
+  /** A model that cannot be loaded or evaluated, with the error as text and as JSON. */
+  public record Failed(Path file, String text, ObjectNode json) implements Outcome {
     @Override
     public Assessment assessment() {
       return withoutVerdict(file + " has an error");
     }
   }
 
-  /** A model whose search has ended. */
-  record Checked(ConfigurationFile model, CheckResult result) implements Outcome {
-    @Override
-    public Path file() {
-      return model.file();
-    }
-
+  /** A model whose search has ended, with the property that it must violate, if any. */
+  public record Checked(Path file, Path module, Optional<String> violates, CheckResult result)
+      implements Outcome {
     @Override
     public Assessment assessment() {
       Assessment own = result.assessment();
-      if (model.violates().isEmpty() || own.verdict() == Verdict.INCONCLUSIVE) {
+      if (violates.isEmpty() || own.verdict() == Verdict.INCONCLUSIVE) {
         return own;
       }
-      boolean isExpected = result.found().property().equals(model.violates());
+      boolean isExpected = result.found().property().equals(violates);
       return Assessment.of(isExpected ? Verdict.HOLDS : Verdict.VIOLATED, own.warnings());
     }
 
     /** Returns the result in one line, with the expected one if that is a violation. */
-    String explanation() {
+    public String explanation() {
       String found = TextFormats.word(result.verdict());
       return (result.verdict() == Verdict.HOLDS ? found : found + ": " + result.explanation())
-          + model.violates().map(name -> "; it must violate " + name).orElse("")
+          + violates.map(name -> "; it must violate " + name).orElse("")
           + assessment().reasonTag();
     }
   }
@@ -88,20 +79,15 @@ record FolderResult(List<Outcome> outcomes, List<Path> slow) implements Result {
         : Assessment.worstOf(outcomes.stream().map(Outcome::assessment).toList());
   }
 
-  int exitCode() {
-    return outcomes.stream().anyMatch(Failed.class::isInstance)
-        ? ExitCode.BAD_INPUT
-        : assessment().verdict().exitCode();
+  /** Returns whether some model cannot be loaded or evaluated. */
+  public boolean hasError() {
+    return outcomes.stream().anyMatch(Failed.class::isInstance);
   }
 
   /** Returns a phrase that says how many models have their expected result. */
-  String total() {
-    long expected = outcomes.stream().filter(FolderResult::isExpected).count();
+  public String total() {
+    long expected = outcomes.stream().filter(Outcome::isExpected).count();
     return "%d of %s as expected".formatted(expected, TextFormats.count(outcomes.size(), "model"));
-  }
-
-  private static boolean isExpected(Outcome outcome) {
-    return outcome.assessment().verdict() == Verdict.HOLDS;
   }
 
   @Override
@@ -111,13 +97,13 @@ record FolderResult(List<Outcome> outcomes, List<Path> slow) implements Result {
         new TextTable("", "configuration", "module", "expected", "found", "distinct", "time");
     for (Outcome outcome : outcomes) {
       String mark = style.mark(outcome.assessment().verdict());
-      if (outcome instanceof Checked(ConfigurationFile model, CheckResult result)) {
+      if (outcome instanceof Checked(Path file, _, Optional<String> violates, CheckResult result)) {
         Conclusion found = result.found();
         table.row(
             mark,
-            model.file(),
+            file,
             result.subject().title(),
-            model.violates().orElse("holds"),
+            violates.orElse("holds"),
             // An assumption without a name is known by its place, which is too long for a column.
             found
                 .property()
@@ -142,8 +128,8 @@ record FolderResult(List<Outcome> outcomes, List<Path> slow) implements Result {
   private static void printDetails(Outcome outcome, TextOutput output) {
     String prefix = outcome.file() + ": ";
     if (outcome instanceof Failed failed) {
-      (prefix + failed.error().text()).lines().map(WarningPrinter::escaped).forEach(output::line);
-    } else if (outcome instanceof Checked checked && !isExpected(checked)) {
+      (prefix + failed.text()).lines().map(WarningPrinter::escaped).forEach(output::line);
+    } else if (outcome instanceof Checked checked && !checked.isExpected()) {
       output.line(prefix + WarningPrinter.escaped(checked.explanation()));
     }
     WarningPrinter.print(output, prefix, outcome.assessment().taggedWarnings());
@@ -156,11 +142,11 @@ record FolderResult(List<Outcome> outcomes, List<Path> slow) implements Result {
     for (Outcome outcome : outcomes) {
       ObjectNode entry = models.addObject().put("config", outcome.file().toString());
       switch (outcome) {
-        case Failed failed -> entry.set("error", failed.error().json());
-        case Checked(ConfigurationFile model, CheckResult result) -> {
-          entry.put("spec", model.module().toString());
+        case Failed failed -> entry.set("error", failed.json());
+        case Checked(_, Path module, Optional<String> violates, CheckResult result) -> {
+          entry.put("spec", module.toString());
           entry.put("verdict", TextFormats.word(outcome.assessment().verdict()));
-          model.violates().ifPresent(property -> entry.put("violates", property));
+          violates.ifPresent(property -> entry.put("violates", property));
           entry.set("actual", result.toJson());
         }
       }
@@ -168,33 +154,5 @@ record FolderResult(List<Outcome> outcomes, List<Path> slow) implements Result {
     ArrayNode left = json.putArray("slow");
     slow.forEach(file -> left.add(file.toString()));
     return json;
-  }
-
-  /** Returns the content of the page, which begins with the models that are not as expected. */
-  List<ShownRun> toPage() throws IOException {
-    List<ShownRun> page = new ArrayList<>();
-    int drawn = 0;
-    for (Outcome outcome :
-        outcomes.stream().sorted(Comparator.comparing(FolderResult::isExpected)).toList()) {
-      String title = outcome.file().toString();
-      switch (outcome) {
-        case Failed failed ->
-            page.add(
-                new ShownRun(title, "no verdict", Verdict.INCONCLUSIVE)
-                    .listing(failed.error().text()));
-        case Checked checked -> {
-          CheckResult result = checked.result();
-          ShownRun shown =
-              !result.found().trace().isEmpty() && drawn++ < RunsPage.MAX_RUNS
-                  ? CheckReport.of(title, result)
-                  : new ShownRun(title, checked.assessment().verdict())
-                      .warnings(checked.assessment().taggedWarnings())
-                      .note(result.figures());
-          String expected = isExpected(checked) ? "As expected: " : "Not as expected: ";
-          page.add(shown.summary(expected + checked.explanation() + "."));
-        }
-      }
-    }
-    return page;
   }
 }
