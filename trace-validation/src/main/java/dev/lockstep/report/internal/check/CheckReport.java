@@ -7,7 +7,6 @@ import dev.lockstep.check.internal.FolderResult;
 import dev.lockstep.check.internal.FolderResult.Checked;
 import dev.lockstep.check.internal.FolderResult.Failed;
 import dev.lockstep.check.internal.FolderResult.Outcome;
-
 import dev.lockstep.check.internal.PinnedComparison;
 import dev.lockstep.check.internal.ProtocolCheckResult;
 import dev.lockstep.report.internal.RunsPage;
@@ -97,8 +96,7 @@ public final class CheckReport {
       switch (outcome) {
         case Failed failed ->
             page.add(
-                new ShownRun(title, "no verdict", Verdict.INCONCLUSIVE)
-                    .listing(failed.text()));
+                new ShownRun(title, "no verdict", Verdict.INCONCLUSIVE).listing(failed.text()));
         case Checked checked -> {
           CheckResult result = checked.result();
           ShownRun shown =

@@ -1,13 +1,13 @@
 package dev.lockstep.cli.internal.check;
 
-import dev.lockstep.check.internal.CheckSubject;
-import dev.lockstep.check.internal.ModelChecks;
-import dev.lockstep.cli.internal.check.CheckRunner.Job;
-import dev.lockstep.check.internal.FolderResult;
 import dev.lockstep.check.internal.CheckResult;
+import dev.lockstep.check.internal.CheckSubject;
+import dev.lockstep.check.internal.FolderResult;
 import dev.lockstep.check.internal.FolderResult.Checked;
 import dev.lockstep.check.internal.FolderResult.Failed;
 import dev.lockstep.check.internal.FolderResult.Outcome;
+import dev.lockstep.check.internal.ModelChecks;
+import dev.lockstep.cli.internal.check.CheckRunner.Job;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.result.ResultCode;
@@ -106,7 +106,7 @@ final class FolderCheck {
     try {
       SpecSource source = SpecSource.ofFiles(model.module(), model.file(), searchPath);
       CheckResult result = ModelChecks.run(CheckSubject.of(source), request);
-return new Checked(model.file(), model.module(), model.violates(), result);
+      return new Checked(model.file(), model.module(), model.violates(), result);
     } catch (SpecException e) {
       return failed(model.file(), InputException.of(e));
     }
