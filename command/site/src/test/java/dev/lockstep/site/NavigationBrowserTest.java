@@ -94,7 +94,7 @@ final class NavigationBrowserTest {
 
   @Test
   @Tag("long")
-  void the_served_front_page_keeps_its_run_and_its_cut() throws Exception {
+  void the_served_front_page_keeps_its_run_and_its_cut_and_plays_on_a_phone() throws Exception {
     Protocol raft = CATALOG.protocol("raft");
     try (LiveBook book = new LiveBook(Site.locate(CATALOG, List.of(raft)), Duration.ofMinutes(1));
         ExploreServer server = ExploreServer.start(book, 0)) {
@@ -104,6 +104,12 @@ final class NavigationBrowserTest {
       cut();
 
       assertSurvivesReloadBackAndLink(state());
+
+      browser.resize(390, 750);
+      press("Play");
+      browser.await("document.querySelector('.play-news').textContent.includes('Committed')");
+      press("Pause");
+      assertThat(isInView(".play-news li, .sv-card")).as("in view on a phone").isTrue();
     }
   }
 
@@ -325,11 +331,18 @@ final class NavigationBrowserTest {
         """);
   }
 
+  /** Returns whether the upper and lower edges of some elements are in view and not covered. */
   private static boolean isInView(String selector) {
+    browser.find(selector);
     return Boolean.parseBoolean(
         browser.evaluate(
-            "((box) => box.top >= 0 && box.bottom <= innerHeight)(%s.getBoundingClientRect())"
-                .formatted(browser.find(selector))));
+            """
+            [...document.querySelectorAll("%s")].every((element) => {
+              const { left, width, top, bottom } = element.getBoundingClientRect();
+              return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+            })\
+            """
+                .formatted(selector)));
   }
 
   private static void cut() {

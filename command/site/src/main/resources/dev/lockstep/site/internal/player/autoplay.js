@@ -34,7 +34,7 @@ class Autoplay extends Play {
     // Play also tries a request of its own accord, and need not report if that fails.
     this.isRequestOfReader = withRequest;
     if (!this.isOn) {
-      this.player.screen.scrollIntoView({ block: "nearest" });
+      this.player.screen.scrollIntoView({ block: this.player.isNarrow ? "start" : "nearest" });
     }
     return this.resume(withRequest);
   }

@@ -72,6 +72,7 @@ class Player {
     this.board = h("div", { class: "play-board" }, h("div", { class: "play-nodes" }, this.nodes), this.messages);
     this.caption = h("div", { class: "play-caption", tabindex: -1 });
     this.tip = h("div", { class: "play-tip", hidden: true, "aria-hidden": "true" });
+    this.dock = h("div", { class: "play-dock" }, this.tip, this.caption);
     this.announcer = h("div", { class: "play-unseen", role: "status" });
     this.properties = h("ul", { class: "play-properties" });
     this.history = h("ol", { class: "play-history" });
@@ -90,7 +91,7 @@ class Player {
       h("div", { class: "play-stage" },
         this.exercise ? null : h("div", { class: "play-overview" }, this.map.element, this.announcements.element),
         this.board),
-      h("div", { class: "play-dock" }, this.tip, this.caption));
+      this.dock);
     this.details = h("details", { class: "play-details", open: true, ontoggle: () => this.game.moves.length && this.showHistory() },
       h("summary", {}, this.exercise ? "Properties and steps so far" : `The step in ${this.about.name ? "TLA+ and Java" : "the spec"}, properties, and steps so far`),
       this.sourcePanel.element,
@@ -194,8 +195,7 @@ class Player {
       const stop = await game.follow([...path, ...undone]);
       game.goTo(path.length - 1);
       this.isSolution = Boolean(isSolution && this.exercise && !stop);
-      this.view = new StateView(this.about.settings, this.about.variables, game.moves[0].position.state);
-      this.nodes.prepend(this.view.element);
+      this.ensureView();
       map.findNodes(this.view, game.position.state);
       const links = map.nodes.flatMap((one) => map.nodes.filter((other) => other !== one).map((other) => Links.link(one, other)));
       map.cut = new Set(cuts.filter((link) => links.includes(link)));
@@ -294,8 +294,16 @@ class Player {
 
   // ---- The position
 
+  ensureView() {
+    if (!this.view) {
+      this.view = new StateView(this.about.settings, this.about.variables, this.game.moves[0].position.state);
+      this.nodes.prepend(this.view.element);
+    }
+  }
+
   show() {
     const { game } = this;
+    this.ensureView();
     const focus = this.rememberFocus();
     const { arrivals, delivered } = this.messagesSoFar();
     // In an exercise, a fault that the model leaves out is only a distraction.
@@ -361,23 +369,38 @@ class Player {
     return moves.slice(1, at + 1).findLast(({ step }) => step.actor === name && ["crash", "stop"].includes(step.kind))?.step.kind === "crash";
   }
 
+  /** Returns whether the style sheet puts the parts of the playground below each other. */
+  get isNarrow() {
+    return getComputedStyle(this.board).display === "contents";
+  }
+
   /** Fills the rest of the window, and scales the cards down until all are in view. They do not grow again during a run, so that they stay in place. */
   fit(isFresh) {
-    this.screen.style.setProperty("--top", `${Math.ceil(this.screen.getBoundingClientRect().top + scrollY)}px`);
-    this.announcements.clients.scrollTop = this.announcements.clients.scrollHeight;
-    const frame = this.nodes.parentElement;
-    this.zoom = isFresh ? 1 : this.zoom;
-    this.nodes.style.zoom = this.zoom;
-    this.nodes.classList.remove("stacked");
-    while (frame.scrollHeight > frame.clientHeight && this.zoom > MIN_ZOOM) {
-      this.zoom = Math.max(MIN_ZOOM, this.zoom - 0.05);
-      this.nodes.style.zoom = this.zoom;
+    const { screen, nodes, dock, announcements, isNarrow } = this;
+    // On a narrow screen, the banners stay in view with the caption, and the cards have the room between those and the controls.
+    const home = isNarrow && !this.exercise ? dock : announcements.element;
+    if (announcements.current.parentElement !== home) {
+      home.prepend(announcements.current);
     }
-    if (frame.scrollHeight > frame.clientHeight) {
+    screen.style.setProperty("--top", `${Math.ceil(screen.getBoundingClientRect().top + scrollY)}px`);
+    announcements.clients.scrollTop = announcements.clients.scrollHeight;
+    const frame = nodes.parentElement;
+    const bar = screen.firstChild;
+    this.zoom = isFresh ? 1 : this.zoom;
+    // A reader who presses the buttons on a phone needs them large, and can scroll.
+    const room = () => (!isNarrow ? frame.clientHeight : this.zoom === 1 && !this.autoplay.isOn ? Infinity
+      : document.documentElement.clientHeight - parseFloat(getComputedStyle(bar).top) - bar.offsetHeight - dock.offsetHeight);
+    nodes.style.zoom = this.zoom;
+    nodes.classList.remove("stacked");
+    while (frame.scrollHeight > room() && this.zoom > MIN_ZOOM) {
+      this.zoom = Math.max(MIN_ZOOM, this.zoom - 0.05);
+      nodes.style.zoom = this.zoom;
+    }
+    if (frame.scrollHeight > room()) {
       // If one card is much fuller than the others, the cards need less room below each other.
       const tiled = frame.scrollHeight;
-      this.nodes.classList.add("stacked");
-      this.nodes.classList.toggle("stacked", frame.scrollHeight < tiled);
+      nodes.classList.add("stacked");
+      nodes.classList.toggle("stacked", frame.scrollHeight < tiled);
     }
   }
 
