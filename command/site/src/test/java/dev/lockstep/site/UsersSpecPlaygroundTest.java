@@ -58,6 +58,25 @@ final class UsersSpecPlaygroundTest {
   }
 
   @Test
+  void a_step_of_pluscal_has_the_lines_of_its_label() throws Exception {
+    write(
+        "Flag",
+        """
+        (* --algorithm Flag {
+          variable up = FALSE;
+          { raise: up := TRUE;
+            lower: up := FALSE; }
+        } *)
+        """);
+
+    try (LivePlayground live = open("Flag", "SPECIFICATION Spec")) {
+      assertThat(JSON.readTree(live.about(List.of())).at("/actions/lower/algorithm").asText())
+          .contains("5  ", "lower: up := FALSE;")
+          .doesNotContain("raise");
+    }
+  }
+
+  @Test
   void a_step_with_history_variables_has_the_name_of_the_action_that_it_extends() throws Exception {
     write(
         "Counter",

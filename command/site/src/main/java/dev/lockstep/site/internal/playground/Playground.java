@@ -23,6 +23,7 @@ import dev.lockstep.site.internal.project.ProjectFiles;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.explanation.Explanation.ActionSource;
 import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.spec.Configuration;
@@ -427,6 +428,9 @@ public final class Playground implements AutoCloseable {
     json.set("play", rules().json());
     Map<String, String> replaced = new HashMap<>(Configuration.of(source).replacements());
     replaced.keySet().retainAll(settings.kept());
+    boolean isUsers = settings.mode() == Mode.USERS_SPEC || settings.mode() == Mode.USERS_MODEL;
+    Map<String, ActionSource> sources =
+        isUsers ? ((InspectableSpec) spec).explainer().sources() : Map.of();
     ObjectNode actions = json.putObject("actions");
     finder
         .actions()
@@ -434,6 +438,10 @@ public final class Playground implements AutoCloseable {
             (name, parameters) -> {
               ObjectNode action = actions.putObject(name).put("meaning", definitions.comment(name));
               action.put("formula", definitions.formula(replaced.getOrDefault(name, name)));
+              ActionSource lines = sources.get(name);
+              if (lines != null && lines.isPlusCal()) {
+                action.put("algorithm", String.join("\n", lines.listing(source)));
+              }
               parameters.forEach(action.putArray("parameters")::add);
             });
     ArrayNode shown = json.putArray("properties");

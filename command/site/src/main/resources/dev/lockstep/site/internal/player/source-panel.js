@@ -1,4 +1,4 @@
-// Shows the TLA+ and the Java of the last step side by side.
+// Shows the PlusCal, the TLA+ and the Java of the last step side by side.
 
 /** Matches a comment, a string or a keyword of either language. */
 const SOURCE_TOKEN = /(\\\*.*|\/\/.*|"[^"\n]*"|\b(?:IF|THEN|ELSE|LET|IN|EXCEPT|UNCHANGED|CHOOSE|if|else|for|new|return|switch|case|when|private|public|static)\b)/;
@@ -24,8 +24,8 @@ class SourcePanel {
       this.java = new Map(Object.entries(code));
       this.show(this.step);
     }, (error) => this.element.append(h("p", { class: "play-muted" }, "The Java cannot be shown. " + error.message)));
-    const formula = step && this.wording.action(step).formula;
+    const { algorithm, formula } = step ? this.wording.action(step) : {};
     const [method, text] = this.java.get(step?.action) ?? [];
-    fill(this.element, formula ? sourceFigure("TLA+", formula) : null, method && sourceFigure("Java: " + method, text.replace(/^\/\*\*[^]*?\*\/\s*/, "")));
+    fill(this.element, algorithm ? sourceFigure("PlusCal", algorithm) : null, formula ? sourceFigure("TLA+", formula) : null, method && sourceFigure("Java: " + method, text.replace(/^\/\*\*[^]*?\*\/\s*/, "")));
   }
 }
