@@ -159,10 +159,10 @@ public final class SearchIndex {
           if (!term.contains(" ") || isPhrase(term, found.size())) {
             ArrayNode numbers = terms.putArray(term);
             int previous = 0;
-            for (int entry : found.keySet()) {
-              int weight = Math.clamp(Math.round(found.get(entry)), 1, MAX_WEIGHT);
-              numbers.add((entry - previous) * (MAX_WEIGHT + 1) + weight);
-              previous = entry;
+            for (Map.Entry<Integer, Double> entry : found.entrySet()) {
+              int weight = Math.clamp(Math.round(entry.getValue()), 1, MAX_WEIGHT);
+              numbers.add((entry.getKey() - previous) * (MAX_WEIGHT + 1) + weight);
+              previous = entry.getKey();
             }
           }
         });

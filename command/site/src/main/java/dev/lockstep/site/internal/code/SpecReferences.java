@@ -33,7 +33,7 @@ public final class SpecReferences {
   /** Returns the HTML of a page with links. A module whose name is ambiguous gets none. */
   public String link(String page, String html) throws IOException {
     StringBuilder linked = new StringBuilder();
-    int end = 0;
+    int copied = 0;
     for (Matcher tag = TAG.matcher(html); tag.find(); ) {
       List<String> files = List.of();
       for (Matcher name = NAME.matcher(html).region(tag.start(), tag.end()); name.find(); ) {
@@ -48,13 +48,13 @@ public final class SpecReferences {
                   .orElse("");
           if (name.group(1) != null || !anchor.isEmpty()) {
             String target = contents.addSource(files.getFirst()) + anchor;
-            linked.append(html, end, name.start());
+            linked.append(html, copied, name.start());
             linked.append(Html.link(RelativeLinks.between(page, target), word));
-            end = name.end();
+            copied = name.end();
           }
         }
       }
     }
-    return linked.append(html, end, html.length()).toString();
+    return linked.append(html, copied, html.length()).toString();
   }
 }
