@@ -98,11 +98,13 @@ function isRemark(row) {
 class Words {
   constructor(run, reasonLine, isLog) {
     this.run = run;
+    // A counterexample, which has marks, consists of steps, as in the terminal.
+    this.noun = run.marks ? "step" : "event";
     // Reasons and causes name the lines of a log, so the rows do too, unless a line would be ambiguous.
     const events = run.rows.filter((row) => row.e > 0 && [STEP, OBSERVATION, BLOCKED, BROKEN].includes(row.k));
     this.lines = new Map(events.map((row) => [row.e, row.l]));
     this.unit = isLog && events.length && events.every((row) => row.l && row.f === events[0].f)
-      && new Set(this.lines.values()).size === this.lines.size ? "line" : "event";
+      && new Set(this.lines.values()).size === this.lines.size ? "line" : this.noun;
     this.reasonLine = reasonLine;
     // The indexes of the messages, by the row that sends them and by the row in which they end.
     const { messages } = run;
@@ -289,7 +291,7 @@ class Diagram {
     this.rows = h("div", { class: "rows", role: "presentation" });
     this.drawing = svgElement("svg", { class: "drawing", "aria-hidden": "true" });
     this.canvas = h("div", { class: "canvas", role: "presentation" }, this.drawing, this.rows);
-    this.empty = h("p", { class: "empty", hidden: true }, "No event has this text.");
+    this.empty = h("p", { class: "empty", hidden: true }, "No " + words.noun + " has this text.");
     this.scroller = h("div", {
       class: "scroller", tabindex: "0", role: "listbox", "aria-label": "Events of the run, one after the other",
     }, this.head, this.canvas, this.empty);

@@ -108,7 +108,7 @@ class RunPage {
     this.stop = firstMark(this.run)?.row ?? this.run.rows.findIndex((row) => row.k === BLOCKED || row.k === BROKEN || row.k === EXHAUSTED);
     this.found = h("output", { class: "muted" });
     this.search = h("input", {
-      type: "search", placeholder: "Filter events", "aria-label": "Filter events by text", "aria-keyshortcuts": "/",
+      type: "search", placeholder: "Filter", "aria-label": "Filter by text", "aria-keyshortcuts": "/",
       oninput: () => this.filter(), onkeydown: (event) => this.searchKey(event),
     });
     this.missing = h("p", { class: "notice", role: "status", hidden: true });
@@ -193,8 +193,8 @@ class RunPage {
   tools() {
     const button = (label, text, step) => h("button", { type: "button", "aria-label": label, title: label, onclick: step }, text);
     return h("div", { class: "tools", role: "toolbar", "aria-label": "Events" },
-      button("First event", "⇤", () => this.move(-Infinity)), button("Previous event", "↑", () => this.move(-1)),
-      button("Next event", "↓", () => this.move(1)), button("Last event", "⇥", () => this.move(Infinity)),
+      button("First", "⇤", () => this.move(-Infinity)), button("Previous", "↑", () => this.move(-1)),
+      button("Next", "↓", () => this.move(1)), button("Last", "⇥", () => this.move(Infinity)),
       this.stop >= 0 ? h("button", { type: "button", class: "to-stop", onclick: () => this.go(this.stop) },
         firstMark(this.run)?.kind === "mistake" ? "The mistake" : "Where it stopped") : null,
       this.search, this.found);
@@ -222,7 +222,7 @@ class RunPage {
     if (remember) {
       // The address has the number that the row shows.
       const { e } = this.run.rows[row];
-      const place = this.words.unit === "line" && this.words.lines.has(e) ? "line-" + this.words.lines.get(e) : "event-" + e;
+      const place = this.words.unit === "line" && this.words.lines.has(e) ? "line-" + this.words.lines.get(e) : this.words.noun + "-" + e;
       history.replaceState(null, "", (alone ? "#" : "#run-" + (this.summary.details + 1) + "/") + place);
       this.missing.hidden = true;
     }
@@ -243,7 +243,7 @@ class RunPage {
       ...this.words.exchanges(row).flatMap((each) => each.values).map((number) => number !== undefined && textOf(values.get(number)))].filter(Boolean);
     const view = query ? this.words.matching(query, wholeTexts) : this.run.rows.map((ignored, index) => index);
     this.diagram.filter(view);
-    this.found.textContent = query ? count(view.length, "event") : "";
+    this.found.textContent = query ? count(view.length, this.words.noun) : "";
     if (view.length && !view.includes(this.row)) {
       this.go(view.find((row) => row > this.row) ?? view[view.length - 1]);
     } else if (view.length) {
@@ -301,7 +301,7 @@ class RunPage {
 let page = null;
 
 function route() {
-  const [, number, unit, event] = /^#(?:run-(\d+))?\/?(?:(event|line)-(\d+))?$/.exec(location.hash) || [];
+  const [, number, unit, event] = /^#(?:run-(\d+))?\/?(?:(event|step|line)-(\d+))?$/.exec(location.hash) || [];
   const wanted = number !== undefined ? detailed[Number(number) - 1]
     : event !== undefined || alone ? (page instanceof RunPage ? page.summary : detailed[0]) : undefined;
   if (!wanted) {

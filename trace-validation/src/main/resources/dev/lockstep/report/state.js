@@ -208,14 +208,14 @@ class StatePanel {
   title(index, row) {
     switch (row.k) {
       case START:
-        return "Before the first event";
+        return "Before the first " + this.words.noun;
       case HIDDEN:
         return "Hidden step before " + this.words.place(row);
       case EXHAUSTED:
         return "After " + count(row.e - 1, "event");
       case COMMENT:
       case REFUSED:
-        return row.e === 0 ? "Before the first event" : "After event " + figure(row.e);
+        return row.e === 0 ? "Before the first " + this.words.noun : "After " + this.words.noun + " " + figure(row.e);
       default:
         return index === 0 ? "The start" : this.words.place(row).replace(/^./, (letter) => letter.toUpperCase());
     }

@@ -131,7 +131,8 @@ public final class RunDiagram {
   }
 
   private void add(int kind, String text, Optional<ActionCall> action, String note) {
-    Optional<String> lane = action.flatMap(roles::lane);
+    Optional<String> lane =
+        action.flatMap(call -> Exchange.of(roles, call, Optional.empty(), state, state).actor());
     rows.add(new Row(kind, number, text, action, lane, Optional.empty(), note, new ArrayList<>()));
   }
 

@@ -14,7 +14,7 @@ function shownHead(result, run, go) {
   const marks = (run?.marks ?? []).map((mark) => {
     const row = run.rows[mark.row];
     const start = run.rows[0].e === row.e;
-    const place = isRemark(row) ? (start ? "At the start" : "After event " + figure(row.e)) : start ? "The start" : "Event " + figure(row.e);
+    const place = isRemark(row) ? (start ? "At the start" : "After step " + figure(row.e)) : start ? "The start" : "Step " + figure(row.e);
     return h("p", { class: "why" }, h("button", { type: "button", class: "link", onclick: () => go(mark.row) }, place), ": " + mark.title);
   });
   const notes = [...result.notes];

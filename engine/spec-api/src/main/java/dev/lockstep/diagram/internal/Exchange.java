@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The process that takes one step, and the step's effect on the messages in flight. Messages with
@@ -74,7 +73,9 @@ public record Exchange(
       actor = Optional.empty();
     } else {
       actor =
-          changedProcess(from.get("pc"), to.get("pc"))
+          Optional.ofNullable(from.get("pc"))
+              .filter(pc -> !(pc instanceof TlaValue.SetOf))
+              .flatMap(pc -> byCounter(action, pc, to.getOrDefault("pc", pc)))
               .or(() -> guessActor(roles, action, gone, added))
               .or(() -> node.filter(_ -> !kind.isFault() || kind == ActionKind.CRASH));
     }
@@ -106,14 +107,17 @@ public record Exchange(
     return actor.isEmpty() && !lost.isEmpty() && copied.isEmpty() && sent.isEmpty();
   }
 
-  /** Returns the only process whose program counter changes. */
-  private static Optional<String> changedProcess(
-      @Nullable TlaValue before, @Nullable TlaValue after) {
-    return before == null || after == null || after instanceof TlaValue.SetOf
-        ? Optional.empty()
-        : only(
-            ValueChange.of(before, after).parts(),
-            part -> Optional.of(part.key()).filter(Roles::isAtom).map(Roles::word));
+  /** Returns the only process whose program counter changes, or is at a label without arguments. */
+  private static Optional<String> byCounter(ActionCall action, TlaValue before, TlaValue after) {
+    TlaValue label = TlaValue.of(action.toString());
+    List<TlaValue> keys =
+        before.equals(after)
+            ? ValueChange.entries(before).stream()
+                .filter(entry -> entry.getValue().equals(label))
+                .map(Map.Entry::getKey)
+                .toList()
+            : ValueChange.of(before, after).parts().stream().map(ValueChange.Part::key).toList();
+    return only(keys, key -> Optional.of(key).filter(Roles::isAtom).map(Roles::word));
   }
 
   /**

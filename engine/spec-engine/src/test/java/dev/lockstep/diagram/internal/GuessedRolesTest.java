@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecSource;
+import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.tlc.internal.spec.SpecStep;
 import java.nio.file.Files;
@@ -131,6 +132,14 @@ final class GuessedRolesTest {
 
     assertThat(nodes().variables()).containsExactlyInAnyOrder("pc", "mine");
     assertThat(play("start", "take(2)")).containsExactly("0", "2");
+
+    // A step that fails an assertion leaves the state as it is.
+    var state = spec.initialStates().getFirst().values();
+    Roles roles = Roles.of(Optional.empty(), spec, state);
+    assertThat(
+            Exchange.of(roles, new ActionCall("start", List.of()), Optional.empty(), state, state)
+                .actor())
+        .contains("0");
   }
 
   private void load(String body, String constants) throws Exception {

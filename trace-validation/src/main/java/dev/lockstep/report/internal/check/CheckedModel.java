@@ -247,7 +247,7 @@ public final class CheckedModel {
       int back = result.loopsBackTo().getAsInt();
       return sentence
           + (back == result.trace().size() - 1
-              ? ": nothing more happens after the last event."
+              ? ": nothing more happens after the last step."
               : ": the run returns to " + stateAt(back) + " and loops for ever.");
     }
     return sentence + (violation.detail().isEmpty() ? "." : ": " + violation.detail());
@@ -263,7 +263,7 @@ public final class CheckedModel {
   }
 
   private String stateAt(int index) {
-    return index == 0 ? "the initial state" : "the state after event " + (firstNumber + index);
+    return index == 0 ? "the initial state" : "the state after step " + (firstNumber + index);
   }
 
   private boolean is(Model.Kind kind) {

@@ -92,7 +92,7 @@ class CheckReportTest {
         .anyMatch(row -> row.endsWith("The loop begins here."))
         .last()
         .asString()
-        .contains("This step leads back to the state after event");
+        .contains("This step leads back to the state after step");
   }
 
   @Test

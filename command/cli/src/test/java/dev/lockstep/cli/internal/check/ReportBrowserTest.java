@@ -78,7 +78,7 @@ final class ReportBrowserTest {
             "shared",
             "order(from \"desk\", to 2),3,…xa\"",
             "\"new\"",
-            "1 event");
+            "1 step");
   }
 
   @Test

@@ -106,7 +106,7 @@ final class DriveReport {
     if (first > 0) {
       shown.note("Only the last %d steps of the run are shown.".formatted(RunsPage.MAX_STEPS));
     }
-    String start = first == 0 ? "initial state" : "the state after event " + (first + 1);
+    String start = first == 0 ? "initial state" : "the state after step " + (first + 1);
     RunDiagram run = new RunDiagram(layout, start, first + 1, steps.get(first).state());
     for (int index = first + 1; index < steps.size(); index++) {
       TraceStep step = steps.get(index);
