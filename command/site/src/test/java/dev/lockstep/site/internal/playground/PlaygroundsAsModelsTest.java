@@ -158,7 +158,7 @@ final class PlaygroundsAsModelsTest {
   }
 
   @Test
-  @Tag("playground")
+  @Tag("long")
   void the_stored_paxos_commit_commits_although_a_leader_or_an_acceptor_stays_down()
       throws Exception {
     try (SpecFiles files = CATALOG.extract(CATALOG.protocol("paxos-commit"));
@@ -183,7 +183,7 @@ final class PlaygroundsAsModelsTest {
   }
 
   @Test
-  @Tag("playground")
+  @Tag("long")
   void a_run_that_ends_in_another_way_after_a_crash_needs_a_reason() throws Exception {
     Consumer<ObjectNode> withoutReason =
         page -> {
