@@ -642,7 +642,8 @@ class Player {
       tone = "bad";
       parts.push(h("p", { class: "play-error" }, position.problem));
     } else if (isDeadlock(this.about, position)) {
-      add("bad", h("strong", {}, "Deadlock: the spec allows no step in this state. "), "If it may end here, add CHECK_DEADLOCK FALSE to its configuration.");
+      add("bad", h("strong", {}, "Deadlock: the spec allows no step in this state. "), "If it may end here, add CHECK_DEADLOCK FALSE to its configuration.",
+        position.refused.length ? " These conditions are false:" : "");
       parts.push(...guardsOf(position.refused.slice(0, MAX_GUARDS_OF_DEADLOCK)));
     } else if (!names && !position.steps.some((step) => rankOf(step) === 0)) {
       const isBounded = position.steps.some((step) => rankOf(step) === 2);

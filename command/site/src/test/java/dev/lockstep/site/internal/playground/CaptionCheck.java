@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -39,7 +38,7 @@ final class CaptionCheck {
       Pattern.compile("(?i)\\b((?<!even )if|unless|otherwise|once|when|any|may)\\b");
 
   /** The variables that a step changes apart from the network, and the messages that it adds. */
-  private record Effect(SortedSet<String> variables, SortedSet<String> sent) {}
+  private record Effect(Set<String> variables, Set<String> sent) {}
 
   private final Playground playground;
   private final Roles roles;
@@ -110,8 +109,8 @@ final class CaptionCheck {
    * Returns the false captions. If no step of an action does what a verb says, the verb is about
    * something that the spec leaves out, such as the request of a client.
    */
-  SortedSet<String> problems() {
-    SortedSet<String> all = new TreeSet<>(problems);
+  Set<String> problems() {
+    Set<String> all = new TreeSet<>(problems);
     suspects.keySet().stream()
         .filter(problem -> abilities.contains(suspects.get(problem)))
         .forEach(all::add);
