@@ -24,7 +24,7 @@ public final class MessageFields {
   /** Returns the first of the given fields that holds an atom. */
   static Optional<String> word(RecordOf message, List<String> names) {
     return names.stream()
-        .map(message.fields()::get)
+        .map(name -> message.fields().get(name))
         .filter(value -> value != null && Roles.isAtom(value))
         .findFirst()
         .map(Roles::word);

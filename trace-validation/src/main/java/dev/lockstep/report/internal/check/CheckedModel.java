@@ -168,7 +168,8 @@ public final class CheckedModel {
       } else if (index > first) {
         run.step(trace.get(index).action(), trace.get(index).state());
       }
-      if (reasons.sources().get(index) instanceof Explanation.ActionSource action) {
+      Explanation.ActionSource action = reasons.sources().get(index);
+      if (action != null) {
         run.source(action.toString(), () -> action.listing(source));
       }
       int here = index;
