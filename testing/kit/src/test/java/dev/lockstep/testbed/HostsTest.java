@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class HostsTest {
 
   private static final Duration NO_LIMIT = Duration.ofDays(1);
+  private static final AtomicInteger WORK = new AtomicInteger();
 
   @TempDir Path folder;
 
@@ -362,8 +363,7 @@ final class HostsTest {
   }
 
   private static void work() {
-    AtomicInteger count = new AtomicInteger();
-    while (count.incrementAndGet() < 1000) {}
+    while (WORK.incrementAndGet() % 1000 != 0) {}
   }
 
   /** Defines a class, which fails in a loader that has it already. */
