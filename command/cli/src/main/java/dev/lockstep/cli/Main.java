@@ -125,6 +125,9 @@ public final class Main {
     if (standard.failure().isEmpty()) {
       return code;
     }
+    if (standard.isClosedPipe()) {
+      return ExitCode.CLOSED_PIPE;
+    }
     err.println("lockstep: standard output: " + standard.failure().get().getMessage());
     err.flush();
     return code == ExitCode.OK ? ExitCode.BAD_INPUT : code;

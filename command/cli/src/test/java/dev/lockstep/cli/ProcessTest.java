@@ -319,6 +319,30 @@ class ProcessTest {
   }
 
   @Test
+  void a_closed_pipe_does_not_keep_a_verb_from_writing_its_files() throws Exception {
+    Path module =
+        Files.writeString(
+            folder.resolve("Step.tla"),
+            "---- MODULE Step ----\n"
+                + "VARIABLE x\n"
+                + "Init == x = 0\n"
+                + "Next == x' = 1\n"
+                + "Zero == x = 0\n"
+                + "====");
+    Files.writeString(folder.resolve("Step.cfg"), "INIT Init NEXT Next INVARIANT Zero");
+    Path page = folder.resolve("page.html");
+    Path xml = folder.resolve("junit.xml");
+
+    Process check =
+        start("check", module.toString(), "--report", page.toString(), "--junit", xml.toString());
+    check.getInputStream().close();
+
+    assertThat(check.waitFor()).isEqualTo(ExitCode.CLOSED_PIPE);
+    assertThat(page).content().contains("Zero is violated");
+    assertThat(xml).content().contains("failures=\"1\"");
+  }
+
+  @Test
   void standard_output_remembers_a_write_failure() {
     StandardOutput output =
         new StandardOutput(

@@ -377,15 +377,13 @@ public final class CheckCommand implements Callable<Integer> {
             : subject.entry().get().model().name();
     CheckResult result = search(name, subject);
     verdicts.add(name, result);
-    output.phases().recordVerdict(result.verdict());
-    Runnable announce = page.save(subject.title(), () -> CheckReport.of(result), output);
     ObjectNode document = print(result);
     if (!output.isJson()) {
       symmetry.showSuggestion(result, output);
     }
     output.phases().begin(PhaseTracker.REPORTING);
     outputFiles.write(subject.source(), request, result.found(), output, document);
-    announce.run();
+    page.write(subject.title(), () -> CheckReport.of(result), output);
     return result.verdict().exitCode();
   }
 
@@ -420,14 +418,12 @@ public final class CheckCommand implements Callable<Integer> {
           : ModelChecks.run(subject, own);
     } catch (CheckException e) {
       FailedCheck failed = new FailedCheck(name, subject, e);
-      Runnable announce =
-          page.save(name, () -> CheckReport.of(failed, InputException.of(e).text()), output);
       if (output.isJson()) {
         printJson(output.document(), failed.toJson());
       } else {
         failed.print(output);
       }
-      announce.run();
+      page.write(name, () -> CheckReport.of(failed, InputException.of(e).text()), output);
       throw e;
     } finally {
       output.phases().begin(PhaseTracker.REPORTING);
@@ -493,10 +489,9 @@ public final class CheckCommand implements Callable<Integer> {
               finished.add(checked);
               verdicts.add(checked.comparison().orElseThrow().model().name(), checked);
             });
-    String title = files.protocol().name() + ": " + result.total();
-    Runnable announce = page.save(title, () -> CheckReport.of(result), output);
     print(result);
-    announce.run();
+    page.write(
+        files.protocol().name() + ": " + result.total(), () -> CheckReport.of(result), output);
     return result.assessment().verdict().exitCode();
   }
 

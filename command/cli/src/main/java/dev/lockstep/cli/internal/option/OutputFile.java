@@ -1,13 +1,17 @@
 package dev.lockstep.cli.internal.option;
 
 import dev.lockstep.cli.internal.error.InputException;
+import dev.lockstep.cli.internal.output.StandardOutput;
 import dev.lockstep.common.internal.OutputKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Checks that an output file can be written, before a verb starts any long work. */
+/**
+ * Checks that an output file can be written, before a verb starts any long work. From then on, a
+ * reader such as {@code head} cannot end the verb before it has written the file.
+ */
 public final class OutputFile {
 
   private OutputFile() {}
@@ -27,6 +31,7 @@ public final class OutputFile {
     if (!Files.isWritable(isDevice ? file : directory)) {
       throw InputException.in(file, "there is no permission to write it");
     }
+    StandardOutput.outliveClosedPipe();
   }
 
   /** Also throws if the file has other content than an earlier output of this kind. */

@@ -89,39 +89,22 @@ public final class ReportFile {
 
   /** Writes the page, unless it already has the result, and opens it if the user asked for that. */
   public void write(String title, Content content, CommandOutput output) {
-    save(title, content, output).run();
-  }
-
-  /**
-   * Writes the page before the result is printed, because a closed pipe ends the process.
-   *
-   * @return the task that tells the user about the page
-   */
-  public Runnable save(String title, Content content, CommandOutput output) {
     if (file.isEmpty() || hasResult) {
-      return () -> {};
+      return;
     }
     hasResult = true;
     // The verdict is known, so the time limit of the verb does not apply to the page.
     output.phases().end();
     try {
       RunsPage.write(file.get(), verb, title, Map.of(), content.results());
-      return () -> {
-        output.note("the report is in " + file.get());
-        try {
-          opening.show(file.get(), output);
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-        }
-      };
+      output.note("the report is in " + file.get());
+      opening.show(file.get(), output);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return () -> {};
     } catch (IOException e) {
-      return () ->
-          output.note("the report is not written: " + InputException.ofFile(file.get(), e).text());
+      output.note("the report is not written: " + InputException.ofFile(file.get(), e).text());
     } catch (Exception | OutOfMemoryError | StackOverflowError e) {
-      return () -> output.note("the report is not written: %s: %s".formatted(file.get(), e));
+      output.note("the report is not written: %s: %s".formatted(file.get(), e));
     }
   }
 

@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A wrapper for standard output that records write failures, which a {@link java.io.PrintWriter}
  * would hide. If the reader has closed the pipe, as {@code head} does, the wrapper runs a callback
- * that ends the process.
+ * that ends the process, unless the verb still has files to write.
  */
 public final class StandardOutput extends OutputStream {
 
   private static final int FILE_TYPE_MASK = 0xF000;
   private static final int PIPE = 0x1000;
   private static final int SOCKET = 0xC000;
+
+  private static volatile boolean hasFilesToWrite;
 
   private final OutputStream delegate;
   private final Runnable onClosedPipe;
@@ -31,6 +33,16 @@ public final class StandardOutput extends OutputStream {
   public StandardOutput(OutputStream delegate, Runnable onClosedPipe) {
     this.delegate = delegate;
     this.onClosedPipe = onClosedPipe;
+  }
+
+  /** Lets the verb of this process come to its end even if the pipe is closed. */
+  public static void outliveClosedPipe() {
+    hasFilesToWrite = true;
+  }
+
+  /** Returns whether a write has failed because the reader has closed the pipe. */
+  public boolean isClosedPipe() {
+    return failure != null && isPipe();
   }
 
   /** Returns the first write failure, if there was one. */
@@ -52,7 +64,7 @@ public final class StandardOutput extends OutputStream {
       if (failure == null) {
         failure = e;
       }
-      if (isPipe()) {
+      if (!hasFilesToWrite && isPipe()) {
         onClosedPipe.run();
       }
       throw e;
