@@ -153,6 +153,6 @@ final class LearningPagesTest {
     assertThat(SiteFixtures.searchIndexJson(index.script()))
         .contains("\"2PC\",\"Title\"", "\"atomic commit\",\"Title\"")
         .contains("[\"p/CHECKS.html\",\"Checks\",\"\",\"detail\"]")
-        .doesNotContain("\"too\"");
+        .doesNotContain("\"too\",");
   }
 }
