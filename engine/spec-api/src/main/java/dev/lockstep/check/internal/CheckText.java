@@ -18,6 +18,7 @@ import dev.lockstep.tlc.internal.spec.Printed;
 import dev.lockstep.tlc.internal.spec.TraceStep;
 import dev.lockstep.tlc.internal.spec.Violation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import java.util.OptionalLong;
 final class CheckText {
 
   private static final int MAX_SOURCE_LINES = 40;
+  private static final int MAX_EXCERPTS = 2;
 
   private final TextOutput output;
   private final StepNames names;
@@ -110,7 +112,7 @@ final class CheckText {
         };
     return violation.detail().isEmpty()
         ? description
-        : description + " (" + violation.detail() + ")";
+        : description + " (" + violation.shortDetail() + ")";
   }
 
   /**
@@ -126,10 +128,13 @@ final class CheckText {
       lines.add(finding.text());
       finding.conjuncts().forEach(one -> lines.addAll(FalseConjuncts.lines(one, "  ")));
     }
-    var last = run.sources().get(run.steps().size() - 1);
-    if (last != null && run.loopsBackTo().isEmpty()) {
-      lines.addAll(List.of("", "The action of the last step is at " + last + "."));
-      lines.addAll(last.listing(subject.source()).stream().limit(MAX_SOURCE_LINES).toList());
+    var seen = new HashSet<Explanation.ActionSource>();
+    for (int step : run.suspects()) {
+      var action = run.sources().get(step);
+      if (action != null && seen.size() < MAX_EXCERPTS && seen.add(action)) {
+        lines.addAll(List.of("", "The action of step " + (step + 1) + " is at " + action + "."));
+        lines.addAll(action.listing(subject.source()).stream().limit(MAX_SOURCE_LINES).toList());
+      }
     }
     lines.forEach(line -> output.line(WarningPrinter.escaped(line)));
   }

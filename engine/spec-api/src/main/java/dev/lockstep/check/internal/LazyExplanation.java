@@ -5,6 +5,7 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.BackgroundWork;
 import dev.lockstep.tlc.internal.explanation.Explanation;
+import dev.lockstep.tlc.internal.explanation.Explanation.Finding;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.sessions.InspectableSpec;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
@@ -26,7 +27,8 @@ record LazyExplanation(SpecSource source, Conclusion found, AtomicReference<Expl
   @Override
   public synchronized Explanation get() {
     Explanation plain = Explanation.none(found.trace(), found.loopsBackTo());
-    if (known.compareAndSet(null, plain) && plain.states() > 0) {
+    if (known.compareAndSet(null, plain) && plain.states() > 0 && found.violation().isPresent()) {
+      known.set(Explanation.none(found.trace(), found.loopsBackTo(), Finding.INCOMPLETE));
       long end = System.nanoTime() + TIME_LIMIT_NANOS;
       try {
         BackgroundWork.await(this::explain, () -> System.nanoTime() - end > 0)

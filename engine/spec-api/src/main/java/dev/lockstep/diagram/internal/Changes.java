@@ -36,7 +36,9 @@ public final class Changes {
     List<TlaValue> removed = change.values(Kind.REMOVED);
     if (change.isSplice() && change.isAtEnd() && (added.isEmpty() || removed.isEmpty())) {
       added.forEach(element -> lines.add(path + ": append " + element));
-      removed.forEach(element -> lines.add(path + ": remove last " + element));
+      // If nothing is left, the states do not tell from which end the elements were taken.
+      String end = change.after().equals(new TlaValue.SequenceOf(List.of())) ? "" : "last ";
+      removed.forEach(element -> lines.add(path + ": remove " + end + element));
     } else if (change.isSplice() && added.isEmpty() && change.parts().getFirst().index() == 0) {
       removed.forEach(element -> lines.add(path + ": remove first " + element));
     } else if (change.isSplice() || change.isReplacement()) {

@@ -46,6 +46,11 @@ class ExplanationTest {
              /\\ \\A s \\in Shows : open => Fits(s)
       Slow == [][sold'[1] <= 1]_vars
       SellsOut == \\A s \\in Shows : sold[s] = 0 ~> sold[s] = 2
+      Opens == WF_vars(Toggle)
+      Toggles == Spec /\\ WF_vars(Toggle)
+      Sells == SF_vars(Sell(2))
+      Either == <>(sold[1] = 1) \\/ <>(sold[2] = 1)
+      StaysOpen == <>[]open
       Counted == TLCGet("level") < 3
       ====
       """;
@@ -65,6 +70,57 @@ class ExplanationTest {
           wait: await keys + (self % 2) > 5;
         }
       } *)
+      ====
+      """;
+
+  private static final String QUEUE =
+      """
+      ---- MODULE M ----
+      EXTENDS Integers, Sequences, TLC
+      VARIABLES queue, seen
+      vars == <<queue, seen>>
+      Init == queue = <<>> /\\ seen = [ids |-> {}, idle |-> 0]
+      Put == queue = <<>> /\\ queue' = <<0>> /\\ UNCHANGED seen
+      Take == queue # <<>> /\\ queue' = Tail(queue) /\\ UNCHANGED seen
+      Drop == queue # <<>> /\\ queue' = <<>> /\\ UNCHANGED seen
+      Mark(i) == i \\notin seen.ids /\\ seen' = [seen EXCEPT !.ids = @ \\cup {i}] /\\ UNCHANGED queue
+      Skip(i, n) == n > i /\\ UNCHANGED vars
+      Fair(i) == WF_vars(Skip(i, seen.idle))
+      Spec == Init /\\ [][Put \\/ Take \\/ Drop \\/ Mark(1)]_vars
+      Lossy == Spec /\\ WF_vars(Put) /\\ WF_vars(Take) /\\ \\A k \\in {7} : Fair(k)
+      Both == Lossy /\\ WF_vars(Drop)
+      Stuck == Init /\\ [][Put \\/ Mark(1)]_vars
+      Marks == <>(1 \\in seen.ids)
+      Inv == 1 \\in seen.ids => Len(queue) = seen.idle
+      Checked == \\E n \\in 1..3 :
+                   /\\ \\/ queue' = <<0>>
+                      \\/ queue' = <<n>>
+                   /\\ IF n > 1 THEN Assert(n > 0 /\\ queue'[1] < 3, "too large") ELSE TRUE
+                   /\\ UNCHANGED seen
+      Hidden == queue' = (IF Assert(FALSE, "never") THEN <<>> ELSE <<1>>) /\\ UNCHANGED seen
+      ====
+      """;
+
+  private static final String LAMPS =
+      """
+      ---- MODULE Lamps ----
+      EXTENDS Integers
+      VARIABLE lamp
+      Dim(i) == lamp[i] = "on" /\\ lamp' = [lamp EXCEPT ![i] = "dim"]
+      Off(i) == lamp[i] = "dim" /\\ lamp' = [lamp EXCEPT ![i] = "off"]
+      Init == lamp = [i \\in 1..6 |-> "on"]
+      Spec == Init /\\ [][\\E i \\in 1..6 : Dim(i) \\/ Off(i)]_lamp
+      Ends == lamp[1] = "on" => <>(lamp[1] = "off")
+      Stays == [][lamp'[6] = "on"]_lamp
+      ====
+      """;
+
+  private static final String SWITCH =
+      """
+      ---- MODULE M ----
+      VARIABLE lamp
+      INSTANCE Lamps
+      Cut == Init /\\ [][lamp' = [lamp EXCEPT ![6] = "off"]]_lamp
       ====
       """;
 
@@ -98,7 +154,9 @@ class ExplanationTest {
             "sold[s] is 2, seats is 1",
             "Step 4 last changed sold[2].",
             "Step 2 last changed open.",
-            "   9             /\\ sold[s] < 2");
+            "The action of step 4 is at M.tla:8.",
+            "   9             /\\ sold[s] < 2",
+            "The action of step 2 is at M.tla:7.");
     JsonNode json = result.toJson().get("counterexample");
     assertThat(json.at("/steps/3/line").asInt()).isEqualTo(8);
     assertThat(json.at("/explanation/0/conjuncts/0/causes/0/values/seats").asText()).isEqualTo("1");
@@ -122,7 +180,7 @@ class ExplanationTest {
             "SellsOut is violated for s = 1: sold[s] = 0 holds after step 1",
             "Weak fairness does not force Sell(1) (disabled after step",
             "false: open  (M.tla:8)",
-            "The loop takes the fair steps of Toggle");
+            "The steps of the loop meet the fairness of Toggle.");
     assertThat(result.toJson().at("/counterexample/lastStep/action").asText()).isEqualTo("Toggle");
   }
 
@@ -130,7 +188,10 @@ class ExplanationTest {
   @Tag("long")
   void enabled_actions_are_named_if_their_fairness_is_missing_or_shared() throws Exception {
     assertThat(check(SEATS, "SPECIFICATION Spec PROPERTY SellsOut").text())
-        .contains("Nothing happens after step", "Toggle (M.tla:7), but there is no fairness");
+        .contains(
+            "Nothing happens after step",
+            "The last state enables Toggle (M.tla:7), but no fairness demands such a step")
+        .doesNotContain("loop");
     assertThat(check(SEATS, "SPECIFICATION Shared PROPERTY SellsOut").text())
         .contains("(M.tla:8), but other steps meet the fairness of Next");
   }
@@ -140,7 +201,8 @@ class ExplanationTest {
     assertThat(check(DOORS, "SPECIFICATION Spec CONSTANT Limit = 9").text())
         .contains("A false guard blocks take(2):\n  false: keys > 0  (M.tla:7)")
         .contains("A false guard blocks wait(1):\n  false: keys + (self % 2) > 5  (M.tla:11)")
-        .doesNotContain("false: pc");
+        .contains("last changed keys.")
+        .doesNotContain("false: pc", "The action of step");
   }
 
   @Test
@@ -149,7 +211,8 @@ class ExplanationTest {
         CheckRequest.builder().search(new Search.Simulation(1, 20, OptionalLong.of(50), false));
 
     assertThat(check(DOORS, "SPECIFICATION Spec CONSTANT Limit = 1", simulation).text())
-        .contains("M.tla:10:11)")
+        .contains("assertion (at ", "M.tla:10:11)", "false: inside' < Limit  (M.tla:10)")
+        .contains("inside' is 1, Limit is 1")
         .containsPattern("3  open\\(.\\) +\\(fails an assertion\\) +M.tla:9\n")
         .containsPattern("Step 3 fails the assertion: open\\(.\\) in Guest\\(.\\)");
   }
@@ -179,6 +242,92 @@ class ExplanationTest {
     CheckResult result = check(SEATS, "SPECIFICATION Spec INVARIANT Counted");
 
     assertThat(result.verdict()).isEqualTo(Verdict.VIOLATED);
-    assertThat(result.text()).contains("invariant Counted", "M.tla:7").doesNotContain("false:");
+    assertThat(result.text())
+        .contains("invariant Counted", "M.tla:7", "The explanation is incomplete")
+        .doesNotContain("false:");
+  }
+
+  @Test
+  void only_the_spec_of_an_instance_is_a_refinement() throws Exception {
+    Files.writeString(folder.resolve("Lamps.tla"), LAMPS);
+    CheckResult liveness = check(SWITCH, "SPECIFICATION Cut PROPERTY Ends");
+
+    assertThat(liveness.explanation()).isEqualTo("temporal property Ends");
+    assertThat(check(SWITCH, "SPECIFICATION Cut PROPERTY Stays").explanation())
+        .isEqualTo("action property Stays");
+  }
+
+  @Test
+  @Tag("long")
+  void the_nearest_alternative_of_a_refined_spec_has_the_effect_of_the_step() throws Exception {
+    Files.writeString(folder.resolve("Lamps.tla"), LAMPS);
+
+    assertThat(check(SWITCH, "SPECIFICATION Cut PROPERTY Spec").text())
+        .contains("refinement Spec")
+        .contains("alternatives:\n    false: lamp[i] = \"dim\"  (Lamps.tla:5)\n      for i = 6");
+  }
+
+  @Test
+  @Tag("long")
+  void a_false_temporal_formula_is_explained_by_the_whole_loop() throws Exception {
+    assertThat(check(SEATS, "SPECIFICATION Spec PROPERTY Opens").text())
+        .contains(
+            "WF_vars(Toggle) (M.tla:20) is false.", "Toggle stays enabled, but is never taken")
+        .doesNotContain("false:");
+    assertThat(check(SEATS, "SPECIFICATION Toggles PROPERTY Sells").text())
+        .contains("Sell(2) is enabled again and again, but is never taken");
+    assertThat(check(SEATS, "SPECIFICATION Toggles PROPERTY Either").text())
+        .contains("(M.tla:23) is false for this run.");
+  }
+
+  @Test
+  @Tag("long")
+  void a_loop_shows_the_action_that_undoes_the_goal() throws Exception {
+    assertThat(check(SEATS, "SPECIFICATION Toggles PROPERTY StaysOpen").text())
+        .containsPattern("Step \\d+ last changed open\\.")
+        .containsPattern("The action of step \\d+ is at M.tla:7\\.");
+  }
+
+  @Test
+  @Tag("long")
+  void a_step_of_two_actions_counts_for_both() throws Exception {
+    assertThat(check(QUEUE, "SPECIFICATION Lossy PROPERTY Marks").text())
+        .contains("queue: remove 0", "No step changed whether seen.ids has 1.")
+        .contains("Step 3 restores the state after step 1, so steps 2 to 3 repeat for ever.")
+        .contains("The loop enables Mark(1) (M.tla:9), but no fairness demands such a step.")
+        .contains("The loop never enables Skip(i, seen.idle) for i = 7")
+        .doesNotContain("enables Drop", "enables Take", "The action of step", "incomplete");
+    assertThat(check(QUEUE, "SPECIFICATION Both PROPERTY Marks").text())
+        .contains("meet the fairness of Put, Take, Drop; step 3 counts for more than one.");
+  }
+
+  @Test
+  @Tag("long")
+  void changes_name_the_fields_of_records_and_the_elements_of_sets() throws Exception {
+    assertThat(check(QUEUE, "SPECIFICATION Spec INVARIANT Inv").text())
+        .contains("last changed whether seen.ids has 1.", "No step changed seen.idle.");
+    assertThat(check(QUEUE, "SPECIFICATION Stuck").text())
+        .contains("last changed whether seen.ids has 1.", "last changed queue.");
+  }
+
+  @Test
+  @Tag("long")
+  void a_false_assertion_is_found_in_the_branch_that_reaches_it() throws Exception {
+    assertThat(check(QUEUE, "INIT Init NEXT Checked").text())
+        .contains("assertion (too large, ", "false: queue'[1] < 3  (M.tla:21)", "queue'[1] is 3")
+        .doesNotContain("incomplete");
+    assertThat(check(QUEUE, "INIT Init NEXT Hidden").text())
+        .contains("Step 2 fails the assertion: Hidden.\nThe explanation is incomplete");
+  }
+
+  @Test
+  @Tag("long")
+  void a_long_generated_guard_is_shortened_to_its_quantifier() throws Exception {
+    String body = "if (k > inside) { inside := inside + k } else ".repeat(4) + "{ keys := k }";
+    String module =
+        DOORS.replace("await keys + (self % 2) > 5", "with (k \\in 1..keys) { " + body + " }");
+
+    assertThat(check(module, "SPECIFICATION Spec CONSTANT Limit = 9").text())
+        .containsPattern("false: \\\\E k \\\\in 1 ?\\.\\. ?keys ?: …  \\(M.tla:11\\)");
   }
 }

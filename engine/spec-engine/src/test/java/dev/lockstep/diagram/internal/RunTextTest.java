@@ -187,6 +187,7 @@ final class RunTextTest {
     assertThat(change(sequence(1, 2, 3), sequence(2, 3))).containsExactly("x: remove first 1");
     assertThat(change(sequence(1, 2, 3), sequence(1)))
         .containsExactly("x: remove last 2", "x: remove last 3");
+    assertThat(change(sequence(1), sequence())).containsExactly("x: remove 1");
     assertThat(change(sequence(1, 2), sequence(1, 5))).containsExactly("x[2]: 2 -> 5");
     assertThat(change(sequence(1, 2), sequence(7))).containsExactly("x: <<1, 2>> -> <<7>>");
     assertThat(change(sequence(1), sequence(2, 1))).containsExactly("x: <<1>> -> <<2, 1>>");

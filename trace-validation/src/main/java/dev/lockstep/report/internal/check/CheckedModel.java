@@ -251,7 +251,7 @@ public final class CheckedModel {
               ? ": nothing more happens after the last step."
               : ": the run returns to " + stateAt(back) + " and loops for ever.");
     }
-    return sentence + (violation.detail().isEmpty() ? "." : ": " + violation.detail());
+    return sentence + (violation.detail().isEmpty() ? "." : ": " + violation.shortDetail());
   }
 
   private static String headline(Violation violation) {

@@ -258,7 +258,7 @@ public final class CheckCommand implements Callable<Integer> {
             "--dot", outputFiles.dot,
             "--junit", outputFiles.junit,
             "--config", specOptions.config));
-    verdicts = new CheckXml(subject);
+    verdicts = new CheckXml(subject, outputFiles.junit.isPresent());
     int code;
     try {
       request = commonRequest();
@@ -446,7 +446,7 @@ public final class CheckCommand implements Callable<Integer> {
       String name, Optional<CheckResult> found, Diagnostic cause, ObjectNode members) {
     members.put("reason", output.phases().withCurrentPhase(cause));
     found.ifPresentOrElse(
-        result -> verdicts.add(name, result), () -> verdicts.addUnfinished(name, cause));
+        result -> verdicts.addVerdict(name, result), () -> verdicts.addUnfinished(name, cause));
     writeXml();
     if (found.isEmpty()) {
       return;

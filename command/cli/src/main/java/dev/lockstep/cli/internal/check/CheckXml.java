@@ -9,15 +9,12 @@ import dev.lockstep.cli.internal.output.JUnitXml.Suite;
 import dev.lockstep.common.internal.result.Assessment;
 import dev.lockstep.common.internal.result.Diagnostic;
 import dev.lockstep.common.internal.text.TextFormats;
-import dev.lockstep.diagram.internal.ChangeTable;
-import dev.lockstep.diagram.internal.StepNames;
 import dev.lockstep.tlc.Verdict;
-import dev.lockstep.tlc.internal.result.Conclusion;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Collects the results of {@code check} for a JUnit XML file: one suite, with a test case for each
@@ -25,58 +22,60 @@ import java.util.TreeMap;
  */
 final class CheckXml {
 
-  private static final int TRACE_COLUMNS = 120;
-
   private final String suite;
+  private final boolean isWanted;
 
   /** The cases by the name of their model, so that their order does not depend on timing. */
-  private final Map<String, Case> cases = new TreeMap<>();
+  private final Map<String, Case> cases = new ConcurrentSkipListMap<>();
 
-  /** Creates an empty report about a protocol or a spec. */
-  CheckXml(String suite) {
+  /** Creates an empty report, which explains counterexamples only if the user wants the file. */
+  CheckXml(String suite, boolean isWanted) {
     this.suite = suite;
+    this.isWanted = isWanted;
   }
 
   /** Adds the result of a model. */
-  synchronized void add(String model, CheckResult checked) {
-    String explanation = checked.explanation() + checked.assessment().reasonTag();
-    add(model, checked.found(), checked.assessment(), explanation);
+  void add(String model, CheckResult checked) {
+    add(model, checked, checked.assessment(), reason(checked));
   }
 
   /** Adds the result of a search, whose assessment may rest on an expected result. */
-  synchronized void add(
-      String model, Conclusion result, Assessment assessment, String explanation) {
-    Verdict verdict = assessment.verdict();
-    Optional<Problem> problem =
-        verdict == Verdict.HOLDS
-            ? Optional.empty()
-            : Optional.of(
-                new Problem(verdict, TextFormats.word(verdict), explanation, trace(result)));
-    cases.put(
-        model,
-        new Case(
-            suite, model, Optional.of(result.elapsed()), problem, assessment.taggedWarnings()));
+  void add(String model, CheckResult checked, Assessment assessment, String reason) {
+    // The text loads the spec again, and the command may be terminated in the meantime.
+    cases.put(model, toCase(model, checked, assessment, reason, ""));
+    if (isWanted && assessment.verdict() != Verdict.HOLDS && !checked.found().trace().isEmpty()) {
+      cases.put(model, toCase(model, checked, assessment, reason, checked.text()));
+    }
+  }
+
+  /** Adds a result without its counterexample, unless the model already has one. */
+  void addVerdict(String model, CheckResult checked) {
+    cases.putIfAbsent(model, toCase(model, checked, checked.assessment(), reason(checked), ""));
+  }
+
+  private static String reason(CheckResult checked) {
+    return checked.explanation() + checked.assessment().reasonTag();
+  }
+
+  private Case toCase(
+      String model, CheckResult checked, Assessment assessment, String why, String text) {
+    var problem =
+        new Problem(assessment.verdict(), TextFormats.word(assessment.verdict()), why, text);
+    var failure = Optional.of(problem).filter(_ -> assessment.verdict() != Verdict.HOLDS);
+    var time = Optional.of(checked.found().elapsed());
+    return new Case(suite, model, time, failure, assessment.taggedWarnings());
   }
 
   /** Adds the error that has ended the check. */
-  synchronized void addError(String model, String text) {
+  void addError(String model, String text) {
     cases.put(model, Case.unreadable(suite, model, text));
   }
 
   /** Adds a model that has no result, because the verb was terminated. */
-  synchronized void addUnfinished(String model, Diagnostic cause) {
+  void addUnfinished(String model, Diagnostic cause) {
     Problem problem = new Problem(Verdict.INCONCLUSIVE, "inconclusive", cause.tagged(), "");
     cases.putIfAbsent(
         model, new Case(suite, model, Optional.empty(), Optional.of(problem), List.of()));
-  }
-
-  private static String trace(Conclusion result) {
-    return result.trace().isEmpty()
-        ? ""
-        : String.join(
-            "\n",
-            ChangeTable.lines(
-                result.trace(), result.loopsBackTo(), TRACE_COLUMNS, StepNames.WITHOUT_SPEC));
   }
 
   /** Writes {@code file} atomically. */

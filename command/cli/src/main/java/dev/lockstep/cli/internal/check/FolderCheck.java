@@ -130,7 +130,7 @@ final class FolderCheck {
     switch (outcome) {
       case Failed failed -> verdicts.addError(name, failed.text());
       case Checked checked ->
-          verdicts.add(name, checked.result().found(), checked.assessment(), checked.explanation());
+          verdicts.add(name, checked.result(), checked.assessment(), checked.explanation());
     }
   }
 }

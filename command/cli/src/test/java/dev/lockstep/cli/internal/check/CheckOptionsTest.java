@@ -64,7 +64,8 @@ class CheckOptionsTest {
     checkStopping("--junit", xmlFile());
 
     assertThat(xml())
-        .contains("tests=\"1\" failures=\"1\" errors=\"0\"", "message=\"deadlock", "Next");
+        .contains("tests=\"1\" failures=\"1\" errors=\"0\"", "message=\"deadlock", "Next")
+        .contains("A false guard blocks Next", "Step 3 last changed x.");
   }
 
   @Test

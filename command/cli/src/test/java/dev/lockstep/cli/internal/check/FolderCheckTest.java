@@ -95,6 +95,7 @@ class FolderCheckTest {
             "the module of this configuration is unknown",
             "1 of 5 models as expected");
     assertThat(xml).content().contains("tests=\"5\"", "failures=\"1\"", "errors=\"3\"");
+    assertThat(xml).content().contains("Low is violated. After step");
     assertThat(page).content().contains("DialLow.cfg", "Lonely.cfg", "Low is violated");
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Explains violations. A part that fails or takes too long is left out. Use an instance once. */
+/** Explains violations. A finding says if a part fails or takes too long. Use an instance once. */
 public interface Explainer {
 
   /** Returns the definition of each action that labels steps, by its name. */

@@ -16,21 +16,29 @@ import java.util.stream.IntStream;
  * @param steps the counterexample, and then any step that closes its loop or fails an assertion
  * @param states the length of the counterexample without that step
  * @param sources the action of each step, by the index of the step
+ * @param suspects the indexes of the steps whose actions are worth reading, latest first
  */
 public record Explanation(
     List<TraceStep> steps,
     int states,
     OptionalInt loopsBackTo,
     Map<Integer, ActionSource> sources,
-    List<Finding> findings) {
+    List<Finding> findings,
+    List<Integer> suspects) {
 
-  /** Returns a run without reasons. */
-  public static Explanation none(List<TraceStep> run, OptionalInt loopsBackTo) {
-    return new Explanation(run, run.size(), loopsBackTo, Map.of(), List.of());
+  /** Returns a run without reasons, but with any remarks. */
+  public static Explanation none(List<TraceStep> run, OptionalInt loopsBackTo, Finding... remarks) {
+    return new Explanation(run, run.size(), loopsBackTo, Map.of(), List.of(remarks), List.of());
   }
 
   /** A sentence, and the false conjuncts that it introduces. The kind is a word for programs. */
-  public record Finding(String kind, String text, List<Conjunct> conjuncts) {}
+  public record Finding(String kind, String text, List<Conjunct> conjuncts) {
+
+    /** The last finding of an explanation that lacks a part. */
+    public static final Finding INCOMPLETE =
+        new Finding(
+            "incomplete", "The explanation is incomplete: a part failed or timed out.", List.of());
+  }
 
   /** The lines of an action, counted from 1, which may be those of a label in PlusCal. */
   public record ActionSource(String module, int line, int lastLine, boolean isPlusCal) {

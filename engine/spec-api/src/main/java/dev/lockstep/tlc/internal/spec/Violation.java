@@ -11,6 +11,12 @@ package dev.lockstep.tlc.internal.spec;
  */
 public record Violation(Kind kind, String property, String detail) {
 
+  /** Returns the detail without PlusCal's message for an assertion, which repeats the location. */
+  public String shortDetail() {
+    String repeated = "^Failure of assertion at line \\d+, column \\d+\\., ";
+    return detail.replaceFirst(repeated, "at ").replace("., ", ", ");
+  }
+
   /** The kinds of properties that can be violated. */
   public enum Kind {
     /** A state predicate that should hold in every state. */

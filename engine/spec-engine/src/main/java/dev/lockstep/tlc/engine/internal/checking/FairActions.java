@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDefNode;
@@ -39,22 +40,27 @@ public final class FairActions {
               .equals(tool.eval(subscript.node(), subscript.context(), after));
     }
 
-    /** Returns the action with the values of its arguments, or else its text. */
+    /** Returns the action with its constant arguments, or else its text and the bound names. */
     public String name(LoadedSpec spec) {
-      if (action.opcode() != 0 || !(action.node() instanceof OpApplNode call)) {
-        var bound = new TreeSet<String>();
-        for (var name : ((LevelNode) action.node()).getAllParams()) {
-          if (action.context().lookup(name) instanceof Value value
-              && !(value instanceof LazyValue)) {
-            bound.add(" for " + name.getName() + " = " + value);
-          }
-        }
-        return SourceText.of(action.node()) + String.join("", bound);
+      if (action.opcode() == 0
+          && action.node() instanceof OpApplNode call
+          && action.operands().stream().allMatch(one -> one.constant(spec.tool()) != null)) {
+        var arguments =
+            Stream.of(call.getArgs())
+                .map(one -> spec.next().argument(one, null, action.context(), TLCState.Empty));
+        return new ActionCall(call.getOperator().getName() + "", arguments.toList()).toString();
       }
-      var arguments =
-          Stream.of(call.getArgs())
-              .map(one -> spec.next().argument(one, null, action.context(), TLCState.Empty));
-      return new ActionCall(call.getOperator().getName().toString(), arguments.toList()).toString();
+      var bound = new TreeSet<String>();
+      for (var name : ((LevelNode) action.node()).getAllParams()) {
+        Object value = name instanceof FormalParamNode ? action.context().lookup(name) : null;
+        if (value instanceof LazyValue lazy) {
+          value = new ContextualFormula(lazy.expr, lazy.con).constant(spec.tool());
+        }
+        if (value instanceof Value) {
+          bound.add(" for " + name.getName() + " = " + value);
+        }
+      }
+      return SourceText.of(action.node()) + String.join("", bound);
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.AssumeNode;
 import tla2sany.semantic.LevelConstants;
@@ -38,10 +39,8 @@ import tlc2.util.Context;
  */
 public final class ViolatedProperties {
 
-  /**
-   * A property of the configuration, and whether it is defined in an instance of another module.
-   */
-  private record Property(String name, boolean instance) {}
+  /** A property of the configuration, and whether it is the spec of an instantiated module. */
+  private record Property(String name, boolean isRefinement) {}
 
   private final Tool tool;
 
@@ -153,7 +152,7 @@ public final class ViolatedProperties {
     return owner(tool.getInvariants()[violatedIndex])
         .map(
             property ->
-                property.instance()
+                property.isRefinement()
                     ? refinement(
                         Kind.INVARIANT,
                         property.name(),
@@ -248,7 +247,7 @@ public final class ViolatedProperties {
         tool.getImpliedTemporals()[violatedIndex],
         tool.getImpliedTemporalNames()[violatedIndex],
         Kind.TEMPORAL_PROPERTY,
-        "the run breaks its fairness");
+        "the run violates a temporal condition of the refined spec");
   }
 
   /**
@@ -292,7 +291,7 @@ public final class ViolatedProperties {
 
   private Violation violation(Action conjunct, String name, Kind kind, String detail) {
     Optional<Property> owner = owner(conjunct);
-    return owner.map(Property::instance).orElse(false)
+    return owner.map(Property::isRefinement).orElse(false)
         ? refinement(kind, owner.orElseThrow().name(), detail)
         : new Violation(kind, owner.map(Property::name).orElse(name), "");
   }
@@ -305,10 +304,17 @@ public final class ViolatedProperties {
     return owner(conjunct).map(Property::name);
   }
 
-  private static Optional<Property> owner(Action conjunct) {
+  private Optional<Property> owner(Action conjunct) {
     boolean isInInstance =
         conjunct.pred instanceof SubstInNode || TlcContexts.hasSubstitution(conjunct.con);
-    return PropertyNames.of(conjunct).map(name -> new Property(name, isInInstance));
+    return PropertyNames.of(conjunct).map(name -> new Property(name, isInInstance && isSpec(name)));
+  }
+
+  /** Returns whether a property has both an initial predicate and a condition on steps. */
+  private boolean isSpec(String property) {
+    Predicate<Action> isPart = part -> PropertyNames.of(part).equals(Optional.of(property));
+    return Stream.of(tool.getImpliedInits()).anyMatch(isPart)
+        && Stream.of(tool.getImpliedActions()).anyMatch(isPart);
   }
 
   private static int firstIndex(int end, IntPredicate condition) {

@@ -157,8 +157,9 @@ final class CauseFinder {
   }
 
   private Found asOwnCause(Cause cause) {
-    GuardScore progress =
-        cause.progress().withDistance(guards.distance(cause.formula(), cause.negated()));
+    long distance = guards.distance(cause.formula(), cause.negated());
+    long misfit = formulas.isAboutKnownStep(cause.formula()) ? distance : 0;
+    GuardScore progress = cause.progress().withDistance(distance).plusMisfit(misfit);
     return new Found(List.of(cause.after(cause.before(), progress)), 1);
   }
 

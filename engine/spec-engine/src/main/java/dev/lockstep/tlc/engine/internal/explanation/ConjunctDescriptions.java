@@ -99,13 +99,15 @@ final class ConjunctDescriptions {
     }
     remarks.addAll(notes.of(formula, cause.negated(), cause.before()));
     String form = cause.negated() ? "~(%s)" : "%s";
+    String text = SourceText.of(formula.node());
+    boolean fits = FormulaNotes.text(formula.node()).equals(text);
     return conjunct(
         formula,
-        form.replace("%s", SourceText.of(formula.node())),
+        form.replace("%s", text),
         false,
         NamedValues.operands(formulas, formula),
         remarks,
-        form.replace("%s", FormulaNotes.text(formula.node())),
+        form.replace("%s", fits ? text : summary(formula.node())),
         cause.progress(),
         List.of());
   }

@@ -57,6 +57,10 @@ final class FormulaEvaluator {
     this.scope = new ReadScope(tool, values, state, this.next);
   }
 
+  FormulaEvaluator inStepTo(TLCState target) {
+    return new FormulaEvaluator(tool, values, state, target);
+  }
+
   List<Read> reads(BoundExpression formula) {
     return scope.trace(formula);
   }
@@ -64,6 +68,12 @@ final class FormulaEvaluator {
   @SuppressWarnings("ReferenceEquality") // The empty state is a singleton.
   boolean dependsOnNextState(BoundExpression formula) {
     return next == TLCState.Empty && scope.dependsOnNextState(formula.node(), formula.context());
+  }
+
+  /** Returns whether the next state is given, and a formula depends on it. */
+  @SuppressWarnings("ReferenceEquality") // The empty state is a singleton.
+  boolean isAboutKnownStep(BoundExpression formula) {
+    return next != TLCState.Empty && scope.dependsOnNextState(formula.node(), formula.context());
   }
 
   /**

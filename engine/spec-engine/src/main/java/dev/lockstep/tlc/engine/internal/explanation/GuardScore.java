@@ -6,18 +6,21 @@ import java.util.Comparator;
  * A score for how close an alternative (a disjunct) of an action comes to being true. When scores
  * are sorted, the alternative that is closest to being true comes first.
  *
+ * @param misfit how far the conjuncts about the next state are from the step that was taken; 0 if
+ *     there is no such step
  * @param held the number of guards that hold before the first false conjunct
  * @param falseLater the number of guards after that conjunct that are known to be false as well
  * @param trueLater the number of guards after that conjunct that are known to hold
  * @param distance how far the values in the first false conjunct are from making it true
  */
-record GuardScore(int held, int falseLater, int trueLater, long distance)
+record GuardScore(long misfit, int held, int falseLater, int trueLater, long distance)
     implements Comparable<GuardScore> {
 
-  static final GuardScore NONE = new GuardScore(0, 0, 0, 0);
+  static final GuardScore NONE = new GuardScore(0, 0, 0, 0, 0);
 
   private static final Comparator<GuardScore> ORDER =
-      Comparator.comparingInt((GuardScore progress) -> -progress.held)
+      Comparator.comparingLong(GuardScore::misfit)
+          .thenComparingInt(progress -> -progress.held)
           .thenComparingLong(GuardScore::remainder);
 
   private static final int DISTANCE_BITS = 50;
@@ -25,7 +28,7 @@ record GuardScore(int held, int falseLater, int trueLater, long distance)
   private static final long MAX_GUARDS = (1 << GUARD_BITS) - 1;
 
   /**
-   * Packs all components except {@code held} into one number, which is smaller for a closer
+   * Packs the components after {@code held} into one number, which is smaller for a closer
    * alternative.
    */
   long remainder() {
@@ -35,16 +38,21 @@ record GuardScore(int held, int falseLater, int trueLater, long distance)
   }
 
   GuardScore plusHeld(int guards) {
-    return new GuardScore(held + guards, falseLater, trueLater, distance);
+    return new GuardScore(misfit, held + guards, falseLater, trueLater, distance);
   }
 
   GuardScore plusLaterGuard(boolean truth) {
     return new GuardScore(
-        held, falseLater + (truth ? 0 : 1), trueLater + (truth ? 1 : 0), distance);
+        misfit, held, falseLater + (truth ? 0 : 1), trueLater + (truth ? 1 : 0), distance);
   }
 
   GuardScore withDistance(long by) {
-    return new GuardScore(held, falseLater, trueLater, by);
+    return new GuardScore(misfit, held, falseLater, trueLater, by);
+  }
+
+  GuardScore plusMisfit(long by) {
+    long sum = misfit + Math.min(by, 1L << DISTANCE_BITS);
+    return new GuardScore(sum, held, falseLater, trueLater, distance);
   }
 
   @Override

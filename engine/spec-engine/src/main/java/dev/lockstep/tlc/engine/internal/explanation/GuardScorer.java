@@ -56,14 +56,17 @@ final class GuardScorer {
   /**
    * Adds a conjunct that follows a false one to the score. TLC does not evaluate such a conjunct,
    * and it may terminate only if the false one holds. Therefore only cheap comparisons are
-   * evaluated.
+   * evaluated, and the conjuncts about a known step, whose explanation has a time limit.
    */
   GuardScore addLaterGuards(BoundExpression formula, boolean negated, GuardScore progress) {
     GuardScore counted = progress;
     for (BoundExpression guard : negated ? List.of(formula) : conjuncts(formula)) {
       try {
         parts = 0;
-        if (isCheap(guard)) {
+        if (!negated && formulas.isAboutKnownStep(guard)) {
+          boolean fits = formulas.isTrue(guard.node(), guard.context());
+          counted = counted.plusMisfit(fits ? 0 : distance(guard, false));
+        } else if (isCheap(guard)) {
           counted =
               counted.plusLaterGuard(formulas.isTrue(guard.node(), guard.context()) != negated);
         }

@@ -1,39 +1,38 @@
 package dev.lockstep.tlc.engine.internal.explanation;
 
+import dev.lockstep.tlc.engine.internal.checking.FairActions.Condition;
 import dev.lockstep.tlc.engine.internal.checking.SafetyParts;
 import dev.lockstep.tlc.engine.internal.checking.TlcLasso;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.reads.ReadScope.BoundExpression;
+import dev.lockstep.tlc.engine.internal.syntax.AlgorithmMap;
 import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import dev.lockstep.tlc.internal.explanation.Explanation.Finding;
-import dev.lockstep.tlc.internal.explanation.FalseConjuncts;
 import dev.lockstep.tlc.internal.sessions.Requirements.Scope;
 import dev.lockstep.tlc.internal.spec.Read;
-import dev.lockstep.value.TlaValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpApplNode;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.Value;
 
 /**
  * Narrows a violated property down to a false conjunct in one state or step of a run, whose causes
  * {@link CauseFinder} then finds. A finite run counts as one that stutters in its last state.
+ *
+ * @param reads receives the parts of the state on which the false conjunct depends
  */
-record PropertyExplainer(LoadedSpec spec, List<TLCState> states, int loop, List<Finding> findings) {
+record PropertyExplainer(
+    LoadedSpec spec, List<TLCState> states, int loop, List<Finding> findings, Set<Read> reads) {
 
   private static final int MAX_INSTANCES = 10_000;
-  private static final int MAX_CHANGES = 3;
 
-  /** Explains a property that the last state or step violates, with the steps that led to it. */
+  /** Explains a property that the last state or step violates. */
   void explainEnd(String name) {
     for (SafetyParts.Part part : new SafetyParts(spec).parts()) {
       int at = states.size() - (part.scope() == Scope.EVERY_STEP ? 2 : 1);
@@ -42,8 +41,6 @@ record PropertyExplainer(LoadedSpec spec, List<TLCState> states, int loop, List<
           var formula = new ContextualFormula(one.formula().pred, one.formula().con);
           if (findings.isEmpty() && !one.isNegated() && !holds(formula, at)) {
             explain(formula, at, name + " is violated");
-            addLastChanges(
-                evaluator(at).reads(new BoundExpression(formula.node(), formula.context())));
           }
         }
       }
@@ -94,13 +91,33 @@ record PropertyExplainer(LoadedSpec spec, List<TLCState> states, int loop, List<
       String premise = ": " + text(parts.getFirst()) + " holds after step " + (start + 1);
       String goal = ", but " + text(parts.getLast()) + " never follows";
       explain(parts.getLast(), Math.max(start, loop), text + premise + goal);
+    } else if (isTemporal) {
+      findings.add(new Finding("property", text + ": " + describe(formula) + ".", List.of()));
     } else {
       String when =
           level == LevelConstants.ActionLevel ? "In step " + (at + 2) : "After step " + (at + 1);
       var part = new BoundExpression(formula.node(), formula.context());
       var conjunct = new ConjunctDescriptions(evaluator(at)).describeViolation(part);
       findings.add(new Finding("property", text + ". " + when + ":", List.of(conjunct)));
+      reads.addAll(evaluator(at).reads(part));
     }
+  }
+
+  /** Describes a false temporal formula that no single state or step refutes. */
+  private String describe(ContextualFormula formula) {
+    var at = AlgorithmMap.origin(formula.node().getLocation());
+    String claim = "%s (%s.tla:%d) is false".formatted(text(formula), at.source(), at.beginLine());
+    boolean isWeak = formula.opcode() == ToolGlobals.OPCODE_wf;
+    if (!isWeak && formula.opcode() != ToolGlobals.OPCODE_sf) {
+      return claim + " for this run";
+    }
+    var fair = new Condition(formula.operands().getFirst(), formula.operands().getLast());
+    return "%s. After step %d, %s %s, but is never taken"
+        .formatted(
+            claim,
+            loop + 1,
+            fair.name(spec),
+            isWeak ? "stays enabled" : "is enabled again and again");
   }
 
   private static String text(ContextualFormula formula) {
@@ -130,35 +147,5 @@ record PropertyExplainer(LoadedSpec spec, List<TLCState> states, int loop, List<
   private FormulaEvaluator evaluator(int at) {
     TLCState next = states.get(at + 1 < states.size() ? at + 1 : loop);
     return new FormulaEvaluator(spec.tool(), spec.values(), states.get(at), next);
-  }
-
-  private void addLastChanges(List<Read> reads) {
-    TreeMap<Integer, List<String>> byStep = new TreeMap<>();
-    for (Read read : reads.stream().filter(one -> spec.isVariable(one.variable())).toList()) {
-      int at = states.size() - 1;
-      while (at > 0 && Objects.equals(value(read, at), value(read, at - 1))) {
-        at--;
-      }
-      String keys = String.join("", read.path().stream().map(key -> "[" + key + "]").toList());
-      byStep.computeIfAbsent(at + 1, _ -> new ArrayList<>()).add(read.variable() + keys);
-    }
-    for (int step :
-        byStep.tailMap(2, true).descendingKeySet().stream().limit(MAX_CHANGES).toList()) {
-      String names = FalseConjuncts.list(byStep.getOrDefault(step, List.of()));
-      findings.add(
-          new Finding("changed", "Step " + step + " last changed " + names + ".", List.of()));
-    }
-  }
-
-  /** Returns the value of a part of a state, or else whether the set there has the last key. */
-  private @Nullable Object value(Read read, int at) {
-    Value value = (Value) states.get(at).lookup(read.variable());
-    for (TlaValue key : read.path()) {
-      if (value == null || value instanceof Enumerable) {
-        return value != null && value.member(spec.values().toTlc(key));
-      }
-      value = value.toFcnRcd().select(new Value[] {spec.values().toTlc(key)});
-    }
-    return value == null ? null : spec.values().fromTlc(value);
   }
 }

@@ -16,20 +16,26 @@ import dev.lockstep.tlc.internal.explanation.Explanation;
 import dev.lockstep.tlc.internal.explanation.Explanation.ActionSource;
 import dev.lockstep.tlc.internal.explanation.Explanation.Finding;
 import dev.lockstep.tlc.internal.result.Conclusion;
+import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.ActionFilter;
 import dev.lockstep.tlc.internal.spec.Conjunct;
+import dev.lockstep.tlc.internal.spec.Read;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.tlc.internal.spec.SpecStep;
 import dev.lockstep.tlc.internal.spec.TraceStep;
+import dev.lockstep.tlc.internal.spec.Violation;
+import dev.lockstep.tlc.internal.spec.Violation.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -42,6 +48,7 @@ public final class RunExplainer implements Explainer {
 
   private static final Duration TIME_PER_PART = Duration.ofSeconds(5);
   private static final int MAX_GUARDS = 10;
+  private static final int MAX_CHANGES = 3;
 
   private interface Part {
     void run() throws SpecException;
@@ -52,6 +59,8 @@ public final class RunExplainer implements Explainer {
   private final List<TLCState> states = new ArrayList<>();
   private final List<TraceStep> steps = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
+  private final Set<Read> reads = new LinkedHashSet<>();
+  private boolean isComplete = true;
 
   public RunExplainer(LoadedSpec spec) {
     this.spec = spec;
@@ -81,8 +90,8 @@ public final class RunExplainer implements Explainer {
   @Override
   public Optional<Conjunct> falsePart(String property, List<SpecState> run) {
     run.forEach(state -> states.add(spec.toInterpreted(state).state()));
-    attempt(
-        () -> new PropertyExplainer(spec, states, run.size() - 1, findings).explainEnd(property));
+    var explainer = new PropertyExplainer(spec, states, run.size() - 1, findings, reads);
+    attempt(() -> explainer.explainEnd(property));
     return findings.stream().flatMap(finding -> finding.conjuncts().stream()).findFirst();
   }
 
@@ -90,31 +99,58 @@ public final class RunExplainer implements Explainer {
   public Explanation explain(Conclusion violated) {
     steps.addAll(violated.trace());
     steps.forEach(step -> states.add(spec.toInterpreted(spec.state(step.state())).state()));
-    String name = violated.property().orElseThrow();
+    Violation violation = violated.violation().orElseThrow();
     int loop = violated.loopsBackTo().orElse(states.size() - 1);
-    var property = new PropertyExplainer(spec, states, loop, findings);
-    if (violated.loopsBackTo().isPresent()) {
-      attempt(() -> property.explainRun(name));
-      if (loop + 1 == steps.size()) {
-        add("loop", "Nothing happens after step " + steps.size());
-      } else {
-        add("loop", "Steps " + (loop + 2) + " to " + (steps.size() + 1) + " repeat for ever");
-        attempt(() -> closeLoop(loop));
-      }
+    var property = new PropertyExplainer(spec, states, loop, findings, reads);
+    boolean loops = violated.loopsBackTo().isPresent();
+    switch (violation.kind()) {
+      case DEADLOCK -> explainDeadlock();
+      case ASSERTION -> walkLast((leaf, at, path) -> addIfFailing(violation, leaf, at, path));
+      case Kind _ when loops -> attempt(() -> property.explainRun(violation.property()));
+      default -> attempt(() -> property.explainEnd(violation.property()));
+    }
+    isComplete &= !findings.isEmpty() || violation.kind() == Kind.POSTCONDITION;
+    if (loop + 1 < states.size()) {
+      attempt(() -> closeLoop(loop));
+    }
+    List<Integer> suspects = addLastChanges();
+    if (loops) {
       attempt(() -> explainLoop(loop));
-    } else {
-      switch (violated.violation().orElseThrow().kind()) {
-        case DEADLOCK -> explainDeadlock();
-        case ASSERTION -> walkLast(this::addIfFailing);
-        default -> attempt(() -> property.explainEnd(name));
-      }
+      // A step of the loop that changes the values may be the one that undoes the progress.
+      suspects.removeIf(at -> at <= loop);
+    } else if (violation.kind() != Kind.INVARIANT || suspects.isEmpty()) {
+      suspects = violation.kind() == Kind.DEADLOCK ? List.of() : List.of(steps.size() - 1);
+    }
+    if (!isComplete) {
+      findings.add(Finding.INCOMPLETE);
     }
     Map<Integer, ActionSource> places = new LinkedHashMap<>();
     for (int i = 0; i < steps.size(); i++) {
       places.compute(
           i, (at, _) -> steps.get(at).action().map(one -> sources.get(one.name())).orElse(null));
     }
-    return new Explanation(steps, states.size(), violated.loopsBackTo(), places, findings);
+    var loopsBackTo = violated.loopsBackTo();
+    return new Explanation(steps, states.size(), loopsBackTo, places, findings, suspects);
+  }
+
+  /** Adds the steps that last changed what was read, and returns their indexes, latest first. */
+  private List<Integer> addLastChanges() {
+    TreeMap<Integer, Set<String>> byStep = new TreeMap<>(Comparator.reverseOrder());
+    for (Read read : reads.stream().filter(one -> spec.isVariable(one.variable())).toList()) {
+      StatePart part = StatePart.atLastChange(read, steps);
+      byStep.computeIfAbsent(part.step(), _ -> new TreeSet<>()).add(part.name());
+    }
+    List<Integer> latest = new ArrayList<>();
+    byStep.forEach(
+        (at, names) -> {
+          if (at > 0 && latest.size() < MAX_CHANGES) {
+            latest.add(at);
+            add("changed", "Step " + (at + 1) + " last changed " + list(names));
+          } else if (at == 0 && steps.size() > 1) {
+            add("unchanged", "No step changed " + list(names));
+          }
+        });
+    return latest;
   }
 
   private void attempt(Part part) {
@@ -124,9 +160,11 @@ public final class RunExplainer implements Explainer {
           return true;
         };
     try {
-      var _ = spec.lock().run(() -> TimeLimit.attempt(TIME_PER_PART, () -> true, work));
+      var done = spec.lock().run(() -> TimeLimit.attempt(TIME_PER_PART, () -> true, work));
+      isComplete &= done.isPresent();
     } catch (SpecException | RuntimeException | StackOverflowError _) {
       // The search may never have evaluated what the explanation needs.
+      isComplete = false;
     }
   }
 
@@ -138,18 +176,26 @@ public final class RunExplainer implements Explainer {
     attempt(() -> spec.next().walk(states.getLast(), ActionFilter.ALL, visitor));
   }
 
-  private void addIfFailing(NextRelation.Leaf leaf, Context context, NextRelation.Path path) {
+  private void addIfFailing(
+      Violation violation, NextRelation.Leaf leaf, Context context, NextRelation.Path path) {
     try {
-      spec.tool().getNextStates(leaf.action(), context, states.getLast());
+      if (findings.isEmpty()) {
+        spec.tool().getNextStates(leaf.action(), context, states.getLast());
+      }
     } catch (RuntimeException e) {
-      if (TlcErrors.assertionMessage(List.of(String.valueOf(e.getMessage()))).isPresent()) {
+      var message = TlcErrors.assertionMessage(List.of(String.valueOf(e.getMessage())));
+      // Several actions can fail in one state.
+      if (message.filter(violation.detail()::startsWith).isPresent()) {
         TraceStep last = steps.getLast();
         steps.add(new TraceStep(Optional.of(path.action()), last.state(), last.alias()));
         var calls =
             String.join(" in ", path.calls().reversed().stream().map(Object::toString).toList());
         add("assertion", "Step " + steps.size() + " fails the assertion: " + calls);
+        var action = List.of(new BoundExpression(leaf.action().pred, context));
+        var condition = new AssertionFinder(formulas(states.size() - 1)).find(List.of(), action);
+        findings.replaceAll(one -> new Finding(one.kind(), one.text(), condition));
+        isComplete &= !condition.isEmpty();
       }
-      throw e;
     }
   }
 
@@ -164,6 +210,7 @@ public final class RunExplainer implements Explainer {
           for (Conjunct guard : guards(action, states.size() - 1)) {
             if (!(skipsPc && guard.text().matches("pc(\\[.*])? = \".*\""))) {
               guards.computeIfAbsent(path.action().toString(), _ -> new ArrayList<>()).add(guard);
+              reads.addAll(formulas(states.size() - 1).reads(action));
             }
           }
           absent.remove(path.action().name());
@@ -191,12 +238,20 @@ public final class RunExplainer implements Explainer {
 
   /** Adds the reason why no action has to end a loop. */
   private void explainLoop(int loop) throws SpecException {
+    boolean stutters = loop + 1 == states.size();
+    String repeats =
+        "Step %d restores the state after step %d, so steps %d to %1$d repeat for ever";
+    String text = stutters ? "Nothing happens after step %2$d" : repeats;
+    add("loop", text.formatted(states.size() + 1, loop + 1, loop + 2));
     List<Condition> fair = FairActions.conditions(spec);
     Set<Condition> taken = new LinkedHashSet<>();
+    String remark = "";
     for (int i = loop; i < states.size(); i++) {
-      taken.addAll(takenBy(fair, i, states.get(i + 1 < states.size() ? i + 1 : loop)));
+      var met = takenBy(fair, i, after(i, loop));
+      taken.addAll(met);
+      remark = met.size() > 1 ? "; step " + (i + 2) + " counts for more than one" : remark;
     }
-    addUnforced(loop, fair, taken);
+    addUnforced(loop, stutters ? "The last state" : "The loop", fair, taken);
     Map<String, List<Conjunct>> never = new LinkedHashMap<>();
     Map<String, List<Conjunct>> atTimes = new LinkedHashMap<>();
     for (Condition one : fair.stream().filter(one -> !taken.contains(one)).toList()) {
@@ -214,11 +269,16 @@ public final class RunExplainer implements Explainer {
     }
     addBlocked(
         "weakly-fair", "Weak fairness does not force %s, which is not always enabled", atTimes);
-    addBlocked("disabled", "Fairness cannot force %s, which the loop never enables", never);
+    String disabler = stutters ? "The last state does not enable" : "The loop never enables";
+    addBlocked("disabled", disabler + " %s, so fairness does not apply", never);
     if (!taken.isEmpty()) {
       var names = taken.stream().map(one -> one.name(spec)).toList();
-      add("taken", "The loop takes the fair steps of " + list(names) + ", but they do not end it");
+      add("taken", "The steps of the loop meet the fairness of " + list(names) + remark);
     }
+  }
+
+  private TLCState after(int at, int loop) {
+    return states.get(at + 1 < states.size() ? at + 1 : loop);
   }
 
   private List<Condition> takenBy(List<Condition> fair, int from, TLCState to) {
@@ -226,25 +286,36 @@ public final class RunExplainer implements Explainer {
   }
 
   /** Adds the actions that the loop enables but does not take, and that no fairness demands. */
-  private void addUnforced(int loop, List<Condition> fair, Set<Condition> taken)
+  private void addUnforced(int loop, String subject, List<Condition> fair, Set<Condition> taken)
       throws SpecException {
-    var inLoop = steps.stream().skip(loop + 1L).flatMap(step -> step.action().stream()).toList();
-    Map<String, Set<String>> bySentence = new LinkedHashMap<>();
+    var labels = steps.stream().skip(loop + 1L).flatMap(step -> step.action().stream());
+    var inLoop = new HashSet<>(labels.toList());
+    Map<ActionCall, String> reasons = new LinkedHashMap<>();
     for (int i = loop; i < states.size(); i++) {
       var values = spec.materialize(states.get(i)).values();
-      for (SpecStep step : successors(i, to -> !to.values().equals(values))) {
+      var all = successors(i, to -> !to.values().equals(values));
+      for (SpecStep step : all) {
+        var target = step.target().values();
         var own = takenBy(fair, i, spec.toInterpreted(step.target()).state());
-        if (taken.containsAll(own) && !inLoop.contains(step.action())) {
+        // If another action has the same step, the fairness may be that of the other action.
+        var same = all.stream().filter(one -> one.target().values().equals(target));
+        boolean isOwn = same.allMatch(one -> one.action().name().equals(step.action().name()));
+        if (target.equals(spec.materialize(after(i, loop)).values())) {
+          inLoop.add(step.action());
+        } else if (taken.containsAll(own)) {
           String reason =
-              own.isEmpty()
-                  ? "there is no fairness"
-                  : "other steps meet the fairness of " + own.getLast().name(spec);
-          String end = " (" + sources.get(step.action().name()) + "), but " + reason;
-          bySentence.computeIfAbsent(end, _ -> new LinkedHashSet<>()).add(step.action().toString());
+              isOwn && !own.isEmpty()
+                  ? "other steps meet the fairness of " + own.getLast().name(spec)
+                  : "no fairness demands such a step";
+          reasons.put(step.action(), " (" + sources.get(step.action().name()) + "), but " + reason);
         }
       }
     }
-    bySentence.forEach((end, names) -> add("unfair", "The loop enables " + list(names) + end));
+    reasons.keySet().removeAll(inLoop);
+    for (String end : new LinkedHashSet<>(reasons.values())) {
+      var actions = reasons.keySet().stream().filter(one -> end.equals(reasons.get(one)));
+      add("unfair", subject + " enables " + list(actions.map(Object::toString).toList()) + end);
+    }
   }
 
   /** Adds a finding for each guard that blocks some instances, with the values of the first. */
