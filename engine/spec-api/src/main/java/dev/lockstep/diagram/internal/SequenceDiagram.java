@@ -110,7 +110,7 @@ public final class SequenceDiagram {
         case Loss ignored -> marks.add("5✗ a message is lost");
         case Fault ignored -> marks.add("6! another fault");
         case Send ignored -> {}
-        case Note ignored -> {}
+        case Note ignored -> marks.add("7·· a step in no lane");
       }
     }
     return marks.stream().map(mark -> mark.substring(1)).collect(Collectors.joining("   "));
@@ -155,7 +155,8 @@ public final class SequenceDiagram {
         case Loss loss -> draw(loss);
         case Note note -> {
           Row row = row(note.step());
-          row.write(margin, "· " + note.text(), width);
+          row.line(margin, column(lanes.getLast()), '·');
+          row.write(margin, "·· " + note.text() + " ··", width);
           lines.add(row.toString());
         }
         case Fault fault -> draw(fault);
@@ -311,7 +312,7 @@ public final class SequenceDiagram {
     void line(int from, int to, char stroke) {
       for (int column = from; column <= to; column++) {
         boolean lane = column < cells.length && (cells[column] == '│' || cells[column] == '┊');
-        set(column, lane && stroke == '─' ? '┼' : lane ? cells[column] : stroke);
+        set(column, !lane || stroke == '·' ? stroke : stroke == '─' ? '┼' : cells[column]);
       }
     }
 

@@ -159,6 +159,18 @@ final class RunTextTest {
   }
 
   @Test
+  void a_step_without_an_acting_process_is_drawn_across_all_lanes() {
+    step("", state("working", "init"));
+    step("RMPrepare rm1", state("prepared", "init"));
+    step("RMPrepare rm2", state("prepared", "init"));
+    step("Tick", state("prepared", "init"));
+
+    assertThat(SequenceDiagram.lines(run, OptionalInt.empty(), Roles.of(TWO_PHASE_COMMIT), 80))
+        .anyMatch(line -> line.matches("4  ·· Tick ·{3,}"))
+        .endsWith("   ● acts   ·· a step in no lane");
+  }
+
+  @Test
   void a_run_without_an_acting_process_has_no_diagram() {
     step("", Map.of("x", TlaValue.of(0)));
     step("Count", Map.of("x", TlaValue.of(1)));
