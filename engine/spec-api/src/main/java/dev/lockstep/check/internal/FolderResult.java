@@ -87,7 +87,10 @@ public record FolderResult(List<Outcome> outcomes, List<Path> slow) implements R
   /** Returns a phrase that says how many models have their expected result. */
   public String total() {
     long expected = outcomes.stream().filter(Outcome::isExpected).count();
-    return "%d of %s as expected".formatted(expected, TextFormats.count(outcomes.size(), "model"));
+    return "%d of %s as expected".formatted(expected, TextFormats.count(outcomes.size(), "model"))
+        + (slow.isEmpty()
+            ? ""
+            : ", and " + TextFormats.count(slow.size(), "slow one") + " left out");
   }
 
   @Override
@@ -128,7 +131,9 @@ public record FolderResult(List<Outcome> outcomes, List<Path> slow) implements R
   private static void printDetails(Outcome outcome, TextOutput output) {
     String prefix = outcome.file() + ": ";
     if (outcome instanceof Failed failed) {
-      (prefix + failed.text()).lines().map(WarningPrinter::escaped).forEach(output::line);
+      String text =
+          failed.text().startsWith(failed.file() + ":") ? failed.text() : prefix + failed.text();
+      text.lines().map(WarningPrinter::escaped).forEach(output::line);
     } else if (outcome instanceof Checked checked && !checked.isExpected()) {
       output.line(prefix + WarningPrinter.escaped(checked.explanation()));
     }

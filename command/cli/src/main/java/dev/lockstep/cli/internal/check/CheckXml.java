@@ -71,6 +71,12 @@ final class CheckXml {
     cases.put(model, Case.unreadable(suite, model, text));
   }
 
+  /** Adds a model that the user has left out. */
+  void addSkipped(String model, String reason) {
+    Problem problem = new Problem(Verdict.HOLDS, "", reason, "");
+    cases.put(model, new Case(suite, model, Optional.empty(), Optional.of(problem), List.of()));
+  }
+
   /** Adds a model that has no result, because the verb was terminated. */
   void addUnfinished(String model, Diagnostic cause) {
     Problem problem = new Problem(Verdict.INCONCLUSIVE, "inconclusive", cause.tagged(), "");

@@ -5,6 +5,8 @@ import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,12 +24,17 @@ import java.util.stream.Stream;
 /**
  * A configuration in a user's folder, with its module and with what its comments demand.
  *
+ * @param rivals the other modules that the file may be meant for, if its name does not settle that
  * @param violates the property that the model must violate
  * @param isSlow whether the model is checked only on request
  */
-record ConfigurationFile(Path file, Path module, Optional<String> violates, boolean isSlow) {
+record ConfigurationFile(
+    Path file, Path module, List<Path> rivals, Optional<String> violates, boolean isSlow) {
 
-  private static final Pattern COMMENT = Pattern.compile("\\\\\\*\\s*lockstep:(.*)");
+  /** This also matches near misses, because a comment that is ignored could hide a failure. */
+  private static final Pattern COMMENT =
+      Pattern.compile(
+          "(?i)\\blockstep(?:\\s*:|(?=\\s+(?:violates|module|slow)\\b))(.*?)(?:\\*\\).*)?$");
 
   /** Other programs have {@code .cfg} files too. Without these words, TLC has nothing to check. */
   private static final Pattern KEYWORD =
@@ -38,13 +46,14 @@ record ConfigurationFile(Path file, Path module, Optional<String> violates, bool
   static List<Path> findIn(Path folder) throws InputException {
     List<Path> found = new ArrayList<>();
     try {
-      Path start = folder.toRealPath();
       Files.walkFileTree(
-          start,
+          folder,
+          Set.of(FileVisitOption.FOLLOW_LINKS),
+          Integer.MAX_VALUE,
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-              return inner.equals(start) || !nameOf(inner).startsWith(".")
+              return inner.equals(folder) || !nameOf(inner).startsWith(".")
                   ? FileVisitResult.CONTINUE
                   : FileVisitResult.SKIP_SUBTREE;
             }
@@ -52,10 +61,16 @@ record ConfigurationFile(Path file, Path module, Optional<String> violates, bool
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
               if (nameOf(file).endsWith(".cfg") && isForTlc(file)) {
-                Path inner = start.relativize(file);
-                found.add(folder.toString().equals(".") ? inner : folder.resolve(inner));
+                found.add(folder.toString().equals(".") ? file.normalize() : file);
               }
               return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+              return e instanceof FileSystemLoopException
+                  ? FileVisitResult.CONTINUE
+                  : super.visitFileFailed(file, e);
             }
           });
     } catch (IOException e) {
@@ -103,7 +118,9 @@ record ConfigurationFile(Path file, Path module, Optional<String> violates, bool
         throw InputException.in(file, "this model belongs to a protocol, which has a models.json")
             .hint("Check the protocol by its name.");
       }
-      return new ConfigurationFile(file, root, violates, isSlow);
+      boolean isNamed = module.isPresent() || baseOf(root).equals(baseOf(file));
+      return new ConfigurationFile(
+          file, root, isNamed ? List.of() : rivalsOf(root), violates, isSlow);
     } catch (IOException e) {
       throw InputException.ofFile(file, e);
     }
@@ -113,24 +130,48 @@ record ConfigurationFile(Path file, Path module, Optional<String> violates, bool
    * Returns the only module beside a file, or else the longest with whose name the file's begins.
    */
   private static Path moduleOf(Path file) throws IOException, InputException {
-    List<Path> modules;
-    try (Stream<Path> siblings = Files.list(file.resolveSibling("."))) {
-      modules =
-          siblings
-              .map(ConfigurationFile::nameOf)
-              .filter(name -> name.endsWith(".tla"))
-              .map(file::resolveSibling)
-              .toList();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    List<Path> modules = siblings(file, ".tla");
     return modules.stream()
         .filter(module -> modules.size() == 1 || baseOf(file).startsWith(baseOf(module)))
         .max(Comparator.comparingInt(module -> baseOf(module).length()))
-        .orElseThrow(
-            () ->
-                InputException.in(file, "the module of this configuration is unknown")
-                    .hint("Name it in a comment, as in `\\* lockstep: module ../My.tla`."));
+        .orElseThrow(() -> unknownModule(file, Path.of("My.tla")));
+  }
+
+  /** Returns the modules beside one that are unrelated to it, and that have no configuration. */
+  private static List<Path> rivalsOf(Path module) throws IOException {
+    List<Path> configs = siblings(module, ".cfg");
+    List<Path> rivals = new ArrayList<>();
+    for (Path other : siblings(module, ".tla")) {
+      if (configs.stream().noneMatch(config -> baseOf(config).startsWith(baseOf(other)))
+          && !mentions(module, other)
+          && !mentions(other, module)) {
+        rivals.add(other);
+      }
+    }
+    return rivals;
+  }
+
+  private static boolean mentions(Path module, Path other) throws IOException {
+    return List.of(SpecSource.text(module).split("\\W+", -1)).contains(baseOf(other));
+  }
+
+  /** Returns the error for a configuration that has to name its module. */
+  static InputException unknownModule(Path file, Path candidate) {
+    return InputException.in(file, "the module of this configuration is unknown")
+        .hint(
+            "Name it in a comment, as in `\\* lockstep: module %s`.".formatted(nameOf(candidate)));
+  }
+
+  private static List<Path> siblings(Path file, String extension) throws IOException {
+    try (Stream<Path> all = Files.list(file.resolveSibling("."))) {
+      return all.map(ConfigurationFile::nameOf)
+          .filter(name -> name.endsWith(extension))
+          .sorted()
+          .map(file::resolveSibling)
+          .toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
   private static String nameOf(Path file) {

@@ -57,6 +57,7 @@ final class FolderCheck {
         ConfigurationFile model = ConfigurationFile.read(file);
         if (model.isSlow() && !nightly) {
           slow.add(file);
+          verdicts.addSkipped(file.toString(), "slow, and checked only with --nightly");
         } else {
           models.add(model);
         }
@@ -104,11 +105,25 @@ final class FolderCheck {
 
   private Outcome check(ConfigurationFile model, CheckRequest request) throws InterruptedException {
     try {
+      for (Path rival : model.rivals()) {
+        if (loads(rival, model.file(), request)) {
+          return failed(model.file(), ConfigurationFile.unknownModule(model.file(), rival));
+        }
+      }
       SpecSource source = SpecSource.ofFiles(model.module(), model.file(), searchPath);
       CheckResult result = ModelChecks.run(CheckSubject.of(source), request);
       return new Checked(model.file(), model.module(), model.violates(), result);
     } catch (SpecException e) {
       return failed(model.file(), InputException.of(e));
+    }
+  }
+
+  private boolean loads(Path module, Path config, CheckRequest request) {
+    try {
+      request.loadSpec(SpecSource.ofFiles(module, config, searchPath)).close();
+      return true;
+    } catch (SpecException e) {
+      return false;
     }
   }
 

@@ -48,8 +48,8 @@ public final class JUnitXml {
   }
 
   /**
-   * The reason why a case does not hold. It is written as a failure if the verdict is
-   * <i>violated</i>, and as an error otherwise.
+   * The reason why a case has not passed. It is written as a failure if the verdict is
+   * <i>violated</i>, as an error if it is <i>inconclusive</i>, and else as a skipped test.
    */
   public record Problem(Verdict verdict, String type, String message, String text) {}
 
@@ -86,7 +86,7 @@ public final class JUnitXml {
     attribute(xml, "tests", suite.cases().size());
     attribute(xml, "failures", suite.count(Verdict.VIOLATED));
     attribute(xml, "errors", suite.count(Verdict.INCONCLUSIVE));
-    attribute(xml, "skipped", 0);
+    attribute(xml, "skipped", suite.count(Verdict.HOLDS));
     time(xml, suite.time());
     for (Case test : suite.cases()) {
       xml.writeStartElement("testcase");
@@ -95,8 +95,15 @@ public final class JUnitXml {
       time(xml, test.time());
       if (test.problem().isPresent()) {
         Problem problem = test.problem().get();
-        xml.writeStartElement(problem.verdict() == Verdict.VIOLATED ? "failure" : "error");
-        xml.writeAttribute("type", problem.type());
+        xml.writeStartElement(
+            switch (problem.verdict()) {
+              case VIOLATED -> "failure";
+              case INCONCLUSIVE -> "error";
+              case HOLDS -> "skipped";
+            });
+        if (problem.verdict() != Verdict.HOLDS) {
+          xml.writeAttribute("type", problem.type());
+        }
         xml.writeAttribute("message", clean(problem.message()));
         xml.writeCharacters(clean(problem.text()));
         xml.writeEndElement();

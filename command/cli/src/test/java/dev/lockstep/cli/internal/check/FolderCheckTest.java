@@ -32,14 +32,14 @@ class FolderCheckTest {
   @TempDir private Path folder;
 
   @BeforeEach
-  void writeModules() throws IOException {
+  void writeModel() throws IOException {
     write("Dial.tla", DIAL.formatted("Dial", 5));
-    write("DialWide.tla", DIAL.formatted("DialWide", 7));
     write("Dial.cfg", RUN + "INVARIANT Small");
   }
 
   @Test
   void each_configuration_is_checked_with_its_module() throws IOException {
+    write("DialWide.tla", DIAL.formatted("DialWide", 7));
     write("DialWide_low.cfg", "\\* lockstep: violates Low\n" + RUN + "INVARIANT Low");
     write("more/Other.cfg", "\\* lockstep: module ../DialWide\n" + RUN + "INVARIANT Small");
     write("DialSlow.cfg", "\\* lockstep: slow\n" + RUN + "INVARIANT Low");
@@ -78,7 +78,7 @@ class FolderCheckTest {
   void an_error_does_not_stop_the_other_models(@TempDir Path reports) throws IOException {
     write("DialBroken.cfg", RUN + "INVARIANT Missing");
     write("DialTypo.cfg", "\\* lockstep: violate Low\n" + RUN);
-    write("Lonely.cfg", RUN);
+    write("more/Lonely.cfg", RUN);
     write("DialLow.cfg", RUN + "INVARIANT Low");
     Path xml = reports.resolve("junit.xml");
     Path page = reports.resolve("checks.html");
@@ -106,6 +106,28 @@ class FolderCheckTest {
 
     Files.delete(folder.resolve("Dial.cfg"));
     CommandRun.of("check", folder.toString()).assertBadInput().contains("has no configuration");
+  }
+
+  @Test
+  void no_slip_hides_a_model_that_fails(@TempDir Path elsewhere) throws IOException {
+    write("DialBlock.cfg", "(* Lockstep violates Small *)\n" + RUN + "INVARIANT Small");
+    write("DialSlow.cfg", "\\* lockstep: slow\n" + RUN);
+    write("renamed/Dial.tla", DIAL.formatted("Dial", 2));
+    write("renamed/Wheel.tla", DIAL.formatted("Wheel", 5));
+    write("renamed/DialNew.cfg", RUN + "INVARIANT Low");
+    Files.writeString(elsewhere.resolve("Far.tla"), DIAL.formatted("Far", 5));
+    Files.writeString(elsewhere.resolve("Far.cfg"), RUN + "INVARIANT Low");
+    Files.createSymbolicLink(folder.resolve("linked"), elsewhere);
+    Files.createSymbolicLink(folder.resolve("loop"), folder);
+    Path xml = elsewhere.resolve("junit.xml");
+
+    assertThat(CommandRun.of("check", folder.toString(), "--junit", xml.toString()).out())
+        .contains(
+            "DialBlock.cfg: holds; it must violate Small",
+            "linked/Far.cfg: violated",
+            "lockstep: module Wheel.tla",
+            "1 of 4 models as expected, and 1 slow one left out");
+    assertThat(xml).content().contains("skipped=\"1\"", "<skipped");
   }
 
   private void write(String name, String text) throws IOException {
