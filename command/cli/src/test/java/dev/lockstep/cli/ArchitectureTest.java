@@ -290,7 +290,7 @@ class ArchitectureTest {
     "recording,   interpreted checking compiler",
     "vacuity,     syntax scoping loading interpreted compiler reduction",
     "exhaustive,  operators loading interpreted checking compiler temporal behaviours reduction"
-        + " recording symmetry vacuity",
+        + " recording symmetry vacuity simulation",
     "simulation,  operators loading interpreted checking compiler temporal compiled behaviours"
         + " recording syntax"
   })

@@ -1465,6 +1465,17 @@ public class TlcFaultsTest extends SmallModelTestBase {
   }
 
   @Test
+  @Patch("NewString")
+  @Tag("long")
+  void a_walk_beside_a_search_ends_before_it_creates_a_string() throws Exception {
+    String model = RandomWalksTest.DEEP + "Inv == x = 30 => ToString(977 * x) = \"\"";
+
+    Conclusion found = RandomWalksTest.search(source(model, STEPS + "INVARIANT Inv"));
+
+    assertThat(found.assessment().hasReason(ResultCode.BUDGET_EXHAUSTED)).isTrue();
+  }
+
+  @Test
   @Patch("EndlessEvaluation")
   @Tag("ci")
   void a_budget_ends_the_evaluation_of_a_constant() throws Exception {

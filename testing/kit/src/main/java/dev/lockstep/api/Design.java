@@ -219,6 +219,15 @@ public final class Design {
     return changeTla("withoutDeadlockCheck", settings -> settings.allowsDeadlock = true);
   }
 
+  /**
+   * Returns a design whose {@link #check} only searches breadth first, and so finds a shortest run
+   * to a safety violation. By default, a long search also tries random walks, which may find a
+   * longer run or another violation first.
+   */
+  public Design withoutWalks() {
+    return changeTla("withoutWalks", settings -> settings.walks = false);
+  }
+
   /** Returns a design that also searches these folders of the class path for modules. */
   public Design withPath(String... folders) {
     return changeTla(

@@ -43,6 +43,7 @@ public final class Result {
       Map.of(
           ResultCode.BUDGET_EXHAUSTED,
               "withTimeLimit for --budget-seconds, and Design.withMaxStates for --budget-states",
+          ResultCode.FOUND_BY_WALK, "Design.withoutWalks for --no-walks",
           ResultCode.HIDDEN_STEP_LIMIT, "Design.withHidden for --hidden-max",
           ResultCode.UNCERTAIN_ORDER, "Design.validateMerged for --order",
           ResultCode.OPEN_OBLIGATION,

@@ -33,7 +33,9 @@ final class SpecChecks {
     if (design.maxStates().isPresent()) {
       limits = limits.withMaxStates(design.maxStates().getAsLong());
     }
-    CheckRequest request = CheckRequest.builder().limits(limits).strict(design.strict()).build();
+    CheckRequest.Builder builder = CheckRequest.builder().limits(limits).strict(design.strict());
+    CheckRequest request =
+        (design.walks() ? builder.flags(CheckRequest.Flag.WALKS) : builder).build();
     List<CheckResult> results = new ArrayList<>();
     for (CheckSubject subject : design.subjects()) {
       try {

@@ -30,11 +30,10 @@ public final class ModelChecks {
       throws SpecException, InterruptedException {
     Optional<Model> pinned = subject.pinnedFor(request.search());
     if (pinned.isPresent()) {
-      // Only one worker reproduces the counts of a pinned violation.
-      CheckRequest own =
-          request.hasChosenWorkers() || pinned.get().verdict() == Verdict.HOLDS
-              ? request
-              : request.toBuilder().workers(1).build();
+      // Only one worker without walks reproduces the counts of a pinned violation.
+      CheckRequest.Builder plain = request.toBuilder().without(CheckRequest.Flag.WALKS);
+      boolean keepsWorkers = request.hasChosenWorkers() || pinned.get().verdict() == Verdict.HOLDS;
+      CheckRequest own = (keepsWorkers ? plain : plain.workers(1)).build();
       return CheckResult.of(subject, own, searchPinned(subject, own), Optional.empty());
     }
     AtomicReference<@Nullable SymmetryReport> symmetry = new AtomicReference<>();

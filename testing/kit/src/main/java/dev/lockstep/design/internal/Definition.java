@@ -126,6 +126,10 @@ public final class Definition {
     }
   }
 
+  public boolean walks() {
+    return settings.walks;
+  }
+
   public Strictness strict() {
     return settings.strict;
   }

@@ -43,6 +43,7 @@ public final class DesignSettings {
   public OptionalInt effort = OptionalInt.empty();
   public boolean checksInvariantsInLogs = true;
   public boolean allowsDeadlock;
+  public boolean walks = true;
   public Strictness strict = Strictness.DEFAULT;
   public DeclaredExceptions exceptions = DeclaredExceptions.NONE;
   public Optional<Duration> timeLimit = Optional.empty();
@@ -59,6 +60,7 @@ public final class DesignSettings {
     copy.invariants.addAll(invariants);
     copy.properties.addAll(properties);
     copy.allowsDeadlock = allowsDeadlock;
+    copy.walks = walks;
     copy.strict = strict;
     copy.exceptions = exceptions;
     copy.hidden = hidden;

@@ -139,6 +139,13 @@ public final class CheckCommand implements Callable<Integer> {
   boolean noDeadlock;
 
   @Option(
+      names = "--no-walks",
+      description =
+          "Only search breadth first, which finds a shortest run to a safety violation. By default,"
+              + " a long search of your own spec also tries random walks.")
+  boolean noWalks;
+
+  @Option(
       names = "--allow-programs",
       description = "Allow the spec to start programs with the operators of IOUtils.")
   boolean allowPrograms;
@@ -192,6 +199,7 @@ public final class CheckCommand implements Callable<Integer> {
     check.specOptions = spec;
     check.strictness = strictness;
     check.workers = Optional.of(workers);
+    check.noWalks = true;
     return check;
   }
 
@@ -283,6 +291,9 @@ public final class CheckCommand implements Callable<Integer> {
     symmetry.addTo(common, output);
     if (noDeadlock) {
       common.flags(Flag.NO_DEADLOCK);
+    }
+    if (!noWalks) {
+      common.flags(Flag.WALKS);
     }
     if (allowPrograms) {
       common.flags(Flag.RUN_PROGRAMS);

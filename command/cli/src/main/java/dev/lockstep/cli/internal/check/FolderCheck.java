@@ -14,6 +14,7 @@ import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +112,10 @@ final class FolderCheck {
         }
       }
       SpecSource source = SpecSource.ofFiles(model.module(), model.file(), searchPath);
-      CheckResult result = ModelChecks.run(CheckSubject.of(source), request);
+      // A walk may find another property first, so the expected result would depend on timing.
+      CheckRequest own =
+          model.violates().isEmpty() ? request : request.toBuilder().without(Flag.WALKS).build();
+      CheckResult result = ModelChecks.run(CheckSubject.of(source), own);
       return new Checked(model.file(), model.module(), model.violates(), result);
     } catch (SpecException e) {
       return failed(model.file(), InputException.of(e));

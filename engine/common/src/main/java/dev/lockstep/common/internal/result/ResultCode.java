@@ -167,6 +167,8 @@ public enum ResultCode {
    * is exact; remove the line to save time.
    */
   IGNORED_REDUCTION(Effect.NOTE),
+  /** A random walk found the run. A shorter one may exist. */
+  FOUND_BY_WALK(Effect.NOTE),
   /**
    * Temporal properties were checked only within the constraints, which can hide a violation. Bound
    * the model in its actions instead.

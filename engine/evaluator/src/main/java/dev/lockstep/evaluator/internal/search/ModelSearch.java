@@ -143,6 +143,14 @@ public final class ModelSearch {
     pool.cancel();
   }
 
+  /**
+   * Makes a violation that was found in another way the outcome, unless the search has one already.
+   * Any thread may call this method.
+   */
+  public void endWith(SearchOutcome.Violated violation) {
+    pool.fail(new OutsideFinding(violation));
+  }
+
   /** Makes the workers evaluate probes. The search must not have started. */
   public void probeWith(List<SearchProbe> formulas) {
     probes = List.copyOf(formulas);
@@ -518,6 +526,9 @@ public final class ModelSearch {
   }
 
   private static SearchOutcome outcomeOf(Throwable failure) {
+    if (failure instanceof OutsideFinding finding) {
+      return finding.violation;
+    }
     if (failure instanceof EvaluationException || failure instanceof StackOverflowError) {
       return SearchFinding.failed(failure, List.of());
     }
@@ -533,6 +544,16 @@ public final class ModelSearch {
           SearchOutcome.Resource.DISK, String.valueOf(failure.getMessage()));
     }
     throw new IllegalStateException("a worker of the search failed: " + failure, failure);
+  }
+
+  /** Stops the workers as a finding of their own does, without interrupting a checkpoint. */
+  private static final class OutsideFinding extends RuntimeException {
+    private final SearchOutcome.Violated violation;
+
+    OutsideFinding(SearchOutcome.Violated violation) {
+      super(null, null, false, false);
+      this.violation = violation;
+    }
   }
 
   private final class Job implements WorkerPool.Job {

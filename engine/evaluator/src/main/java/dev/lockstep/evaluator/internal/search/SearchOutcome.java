@@ -29,7 +29,7 @@ public sealed interface SearchOutcome {
    *
    * @param index the index of the violated formula in its list in the {@link SearchModel}, or 0 for
    *     a deadlock
-   * @param run a shortest counterexample
+   * @param run the counterexample
    */
   record Violated(Kind kind, int index, List<Value[]> run) implements SearchOutcome {}
 

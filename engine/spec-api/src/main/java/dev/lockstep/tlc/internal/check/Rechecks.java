@@ -246,6 +246,7 @@ final class Rechecks {
     flags.addAll(request.flags());
     // A search that goes depth first may never return from the growth of a hidden variable.
     flags.removeAll(List.of(Flag.CONTINUE, Flag.TLC_COVERAGE, Flag.DEPTH_FIRST));
+    flags.remove(Flag.WALKS);
     if (isComplete(first)) {
       flags.add(Flag.NO_POSTCONDITIONS);
     }

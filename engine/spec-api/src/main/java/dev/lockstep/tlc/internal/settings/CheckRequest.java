@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * All settings of a model check. The defaults are those of {@code lockstep check}. One request can
- * be used for any number of models. Instances are immutable and thread-safe.
+ * All settings of a model check. The defaults are those of {@code lockstep check --no-walks}. One
+ * request can be used for any number of models. Instances are immutable and thread-safe.
  *
  * @param options the workers and the limits; by default, one worker per processor and no limit
  * @param hasChosenWorkers whether the caller has set the number of workers
@@ -100,6 +100,8 @@ public record CheckRequest(
     USE_SYMMETRY,
     /** Count the steps of TLC's actions, for {@link CheckListener#coverageStarted}. */
     TLC_COVERAGE,
+    /** Give a share of a long exhaustive search to random walks, whose violation ends it. */
+    WALKS,
     /** After a complete search that holds, warn of what it has not tested. */
     REPORT_VACUITY,
     /**
@@ -349,6 +351,12 @@ public record CheckRequest(
     /** Turns switches on. */
     public Builder flags(Flag... more) {
       flags.addAll(List.of(more));
+      return this;
+    }
+
+    /** Turns a switch off. */
+    public Builder without(Flag flag) {
+      flags.remove(flag);
       return this;
     }
 

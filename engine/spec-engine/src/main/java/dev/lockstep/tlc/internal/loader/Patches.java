@@ -66,6 +66,7 @@ public final class Patches {
           "MixedSuccessors",
           "NamesakeLevel",
           "NestedSpec",
+          "NewString",
           "NoAction",
           "OperatorTable",
           "PlusCalOutput",

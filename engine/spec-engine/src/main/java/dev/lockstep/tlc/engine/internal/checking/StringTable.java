@@ -17,7 +17,23 @@ import util.UniqueString;
  */
 public final class StringTable {
 
+  /** Bound while the current thread must not add a string. */
+  private static final ScopedValue<Boolean> FROZEN = ScopedValue.newInstance();
+
   private StringTable() {}
+
+  /** Runs work that fails with an {@link IllegalStateException} if it creates a new string. */
+  public static <T, X extends Exception> T withoutAdditions(ScopedValue.CallableOp<T, X> work)
+      throws X {
+    return ScopedValue.where(FROZEN, true).call(work);
+  }
+
+  /** Throws an exception if the current thread must not add a string. TLC calls this method. */
+  public static void checkAddition() {
+    if (FROZEN.isBound()) {
+      throw new IllegalStateException("this thread must not create a string");
+    }
+  }
 
   /** Returns all strings that TLC has interned, in the order of their numbers. */
   @SuppressWarnings("LockOnNonEnclosingClassLiteral")

@@ -27,6 +27,7 @@ import dev.lockstep.tlc.internal.check.CheckReasons;
 import dev.lockstep.tlc.internal.check.LoadedCheck;
 import dev.lockstep.tlc.internal.result.Conclusion;
 import dev.lockstep.tlc.internal.settings.CheckOptions;
+import dev.lockstep.tlc.internal.settings.CheckRequest.Flag;
 import dev.lockstep.tlc.internal.settings.ExternalSearch;
 import dev.lockstep.tlc.internal.spec.Engine;
 import dev.lockstep.tlc.internal.spec.Progress;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
-import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.tool.impl.FastTool;
 import tlc2.value.RandomEnumerableValues;
@@ -80,6 +80,7 @@ final class CompiledCheck implements LoadedCheck {
 
   private volatile @Nullable StallWatchdog stallWatchdog;
   private volatile @Nullable PaceWatchdog paceWatchdog;
+  private volatile @Nullable InterleavedWalks walks;
   private volatile boolean yieldsToFasterTlc;
   private volatile Progress counts = new Progress(0, 0, 0, 0, false, Duration.ZERO);
   private volatile @Nullable TemporalCheck temporalCheck;
@@ -230,6 +231,11 @@ final class CompiledCheck implements LoadedCheck {
         paceWatchdog = new PaceWatchdog(search, replay);
       }
       Duration earlier = checkpointer.map(CompiledCheckpointer::earlierTime).orElse(Duration.ZERO);
+      InterleavedWalks ownWalks =
+          CheckSession.request().has(Flag.WALKS) && model.terms().purity() == Purity.PURE
+              ? new InterleavedWalks(spec, search, workers, found -> confirm(found, replay))
+              : null;
+      walks = ownWalks;
       SearchOutcome outcome = run(search, new StallWatchdog(search, replay, earlier));
       boolean isCancelled = outcome instanceof SearchOutcome.Cancelled;
       if (isCancelled) {
@@ -253,7 +259,11 @@ final class CompiledCheck implements LoadedCheck {
       if (temporal != null && temporal.hasExcludedStep()) {
         searchRun.noteCut();
       }
-      return review(outcome, search.sample(), translator, model, replay);
+      Conclusion result = review(outcome, search.sample(), translator, model, replay);
+      Optional.ofNullable(ownWalks)
+          .flatMap(own -> own.noteOn(outcome))
+          .ifPresent(spec.diagnostics()::warn);
+      return result;
     }
   }
 
@@ -338,7 +348,13 @@ final class CompiledCheck implements LoadedCheck {
   private SearchOutcome run(ModelSearch search, StallWatchdog watch) {
     running = search;
     stallWatchdog = watch;
-    SearchOutcome outcome = search.run(searchRun);
+    SearchOutcome outcome;
+    try {
+      outcome = search.run(searchRun);
+    } finally {
+      Optional.ofNullable(walks).ifPresent(InterleavedWalks::stop);
+      walks = null;
+    }
     searchRun.endSearch();
     // From now on TLC evaluates only to confirm and explain results, so discard what the spec
     // prints.
@@ -380,13 +396,18 @@ final class CompiledCheck implements LoadedCheck {
   }
 
   private Conclusion violated(SearchOutcome.Violated found, TlcReplay replay) throws SpecException {
+    Confirmed confirmed = confirm(found, replay);
+    searchRun.keep(confirmed.run(), OptionalInt.empty());
+    return counterexamples.violated(confirmed.violation(), confirmed.run(), counts);
+  }
+
+  private record Confirmed(Violation violation, List<TLCStateInfo> run) {}
+
+  private static Confirmed confirm(SearchOutcome.Violated found, TlcReplay replay) {
     List<TLCStateInfo> run =
         replay.replayRun(
             found.run(), /* mayLeaveModel= */ found.kind() != SearchOutcome.Kind.DEADLOCK);
-    List<TLCState> states = CounterexampleReporter.states(run);
-    Violation violation = replay.confirmViolation(found, states);
-    searchRun.keep(run, OptionalInt.empty());
-    return counterexamples.violated(violation, run, counts);
+    return new Confirmed(replay.confirmViolation(found, CounterexampleReporter.states(run)), run);
   }
 
   private Conclusion violated(TemporalCheck.Counterexample lasso, TlcReplay replay) {
@@ -463,6 +484,7 @@ final class CompiledCheck implements LoadedCheck {
     if (pace != null) {
       pace.poll();
     }
+    Optional.ofNullable(walks).ifPresent(InterleavedWalks::poll);
   }
 
   @Override

@@ -21,18 +21,24 @@ final class CounterexampleShrinker {
   private final WeightedActions actions;
   private final Supplier<StepCursor> start;
   private final BooleanSupplier isOver;
+  private final boolean throwsErrors;
   private long steps;
 
   /**
    * Creates a shrinker.
    *
    * @param start supplies a new cursor at the initial state
+   * @param throwsErrors whether an evaluation error ends the shrinking, so that TLC can take over
    */
   CounterexampleShrinker(
-      WeightedActions actions, Supplier<StepCursor> start, BooleanSupplier isOver) {
+      WeightedActions actions,
+      Supplier<StepCursor> start,
+      BooleanSupplier isOver,
+      boolean throwsErrors) {
     this.actions = actions;
     this.start = start;
     this.isOver = isOver;
+    this.throwsErrors = throwsErrors;
   }
 
   List<SwarmMove> shorten(List<SwarmMove> moves) {
@@ -57,7 +63,7 @@ final class CounterexampleShrinker {
       boolean isError = cursor.run().filter(TlcRun::hasError).isPresent();
       return isError ? Optional.empty() : made;
     } catch (RuntimeException | StackOverflowError e) {
-      if (cursor.run().isEmpty()) {
+      if (throwsErrors) {
         throw e;
       }
       // An evaluation error on a different path must not replace the original violation.

@@ -529,10 +529,19 @@ public abstract class RandomSimulation implements LoadedCheck {
    */
   private SplittableRandom generator(long number) {
     BehaviourThread.begin(number);
-    SplittableRandom random =
-        new SplittableRandom(new SplittableRandom(plan.seed()).nextLong() + number);
-    RandomEnumerableValues.get().setSeed(random.nextLong());
+    RandomEnumerableValues.get().setSeed(stream(plan.seed(), number).nextLong());
+    return generator(plan.seed(), number);
+  }
+
+  /** Returns the generator of a behaviour's choices. TLC's operators get the first number. */
+  static SplittableRandom generator(long seed, long number) {
+    SplittableRandom random = stream(seed, number);
+    random.nextLong();
     return random;
+  }
+
+  private static SplittableRandom stream(long seed, long number) {
+    return new SplittableRandom(new SplittableRandom(seed).nextLong() + number);
   }
 
   /**

@@ -1,10 +1,12 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.tlc.internal.spec.Search;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.random.RandomGenerator;
 
@@ -51,10 +53,10 @@ final class SwarmPlanner {
       new EnumMap<>(StepFeatures.Kind.class);
   private final AtomicLongArray taken;
 
-  SwarmPlanner(WeightedActions actions, int depth, RandomGenerator random) {
+  SwarmPlanner(WeightedActions actions, Search.Simulation plan) {
     this.actions = actions;
-    this.depth = depth;
-    this.random = random;
+    this.depth = plan.depth();
+    this.random = new SplittableRandom(plan.seed()).split();
     this.weights = new WeightLearner(actions, random);
     this.taken = new AtomicLongArray(actions.size());
   }

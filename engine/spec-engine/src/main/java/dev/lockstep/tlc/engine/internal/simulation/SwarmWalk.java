@@ -2,6 +2,7 @@ package dev.lockstep.tlc.engine.internal.simulation;
 
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
 import dev.lockstep.tlc.internal.spec.Search;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -37,11 +37,22 @@ final class SwarmWalk implements WalkStrategy<SwarmBehaviour> {
    * @param maxPrefix the maximum number of moves that a behaviour replays
    */
   record Settings(
-      WeightedActions actions, boolean hasSideEffects, int maxPrefix, boolean hasListener) {}
+      WeightedActions actions, boolean hasSideEffects, int maxPrefix, boolean hasListener) {
+
+    static Settings of(LoadedSpec spec, Search.Swarm plan) throws SpecException {
+      WeightedActions actions = new WeightedActions(spec, plan.weights());
+      boolean hasSideEffects = new SideEffects(spec).needsChecker();
+      int maxPrefix =
+          hasSideEffects
+              ? 0
+              : (int) Math.min(MAX_PREFIX, (plan.simulation().depth() - 1L) * 9 / 10);
+      return new Settings(actions, hasSideEffects, maxPrefix, plan.listener().isPresent());
+    }
+  }
 
   private record FinishedBehaviour(SwarmBehaviour behaviour, boolean hasFinding) {}
 
-  private static final int LAG = 64;
+  static final int LAG = 64;
   private static final int MAX_PREFIX = 250;
   private static final long POLL_MILLIS = 20;
 
@@ -70,15 +81,10 @@ final class SwarmWalk implements WalkStrategy<SwarmBehaviour> {
       throws SpecException {
     this.model = model;
     this.initial = initial;
-    this.actions = new WeightedActions(model.spec(), plan.weights());
+    this.settings = Settings.of(model.spec(), plan);
+    this.actions = settings.actions();
     this.listener = plan.listener();
-    SideEffects uses = new SideEffects(model.spec());
-    boolean hasSideEffects = uses.needsChecker();
-    int maxPrefix =
-        hasSideEffects ? 0 : (int) Math.min(MAX_PREFIX, (plan.simulation().depth() - 1L) * 9 / 10);
-    this.settings = new Settings(actions, hasSideEffects, maxPrefix, listener.isPresent());
-    RandomGenerator random = new SplittableRandom(plan.simulation().seed()).split();
-    this.planner = new SwarmPlanner(actions, plan.simulation().depth(), random);
+    this.planner = new SwarmPlanner(actions, plan.simulation());
   }
 
   @Override
@@ -161,7 +167,8 @@ final class SwarmWalk implements WalkStrategy<SwarmBehaviour> {
     }
     SwarmPlanner.Plan plan = behaviour.plan();
     CounterexampleShrinker byTlc =
-        new CounterexampleShrinker(actions, () -> cursor(plan), isCancelled);
+        new CounterexampleShrinker(
+            actions, () -> cursor(plan), isCancelled, /* throwsErrors= */ false);
     List<SwarmMove> moves =
         Optional.ofNullable(compiled)
             .flatMap(ours -> shortenCompiled(behaviour, ours, isCancelled))
@@ -179,7 +186,8 @@ final class SwarmWalk implements WalkStrategy<SwarmBehaviour> {
     try (EvaluatorSession session = compiled.program().openSession()) {
       Supplier<StepCursor> start = () -> cursor(behaviour.plan(), compiled, session);
       return Optional.of(
-          new CounterexampleShrinker(actions, start, isCancelled).shorten(behaviour.moves()));
+          new CounterexampleShrinker(actions, start, isCancelled, /* throwsErrors= */ true)
+              .shorten(behaviour.moves()));
     } catch (EvaluationException | StackOverflowError e) {
       return Optional.empty();
     }
