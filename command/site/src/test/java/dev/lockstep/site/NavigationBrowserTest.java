@@ -186,6 +186,16 @@ final class NavigationBrowserTest {
       Files.writeString(baseFile, base.replace("n < Limit", "n < 999").replace("+ 1", "+ 111"));
       Files.writeString(rootFile, root);
       assertThat(state()).startsWith("Step 3").contains("333");
+
+      Files.writeString(baseFile, base);
+      browser.find(".play-caption .play-guard");
+      press("Undo");
+      press("Redo");
+      Files.writeString(configFile, config);
+      browser.await("document.querySelectorAll('.play-history li').length === 4");
+      press("Redo");
+      press("Redo");
+      assertThat(state()).startsWith("Step 3");
     }
   }
 

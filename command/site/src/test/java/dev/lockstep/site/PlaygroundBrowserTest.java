@@ -319,7 +319,85 @@ final class PlaygroundBrowserTest {
   }
 
   @Test
-  void a_node_that_is_cut_off_does_not_reach_a_process_that_the_map_lacks() throws Exception {
+  void equal_messages_in_different_channels_have_their_own_buttons_and_links() throws Exception {
+    Files.writeString(
+        directory.resolve("Ask.tla"),
+        """
+        ---- MODULE Ask ----
+        EXTENDS Naturals, Sequences
+        VARIABLES asked, network
+        Proc == 1..3
+        Init == asked = [p \\in Proc |-> FALSE] /\\ network = [p \\in Proc |-> [q \\in Proc |-> <<>>]]
+        Ask(p) ==
+          /\\ ~asked[p] /\\ asked' = [asked EXCEPT ![p] = TRUE]
+          /\\ network' = [network EXCEPT ![p] =
+                           [q \\in Proc |-> IF q = p THEN <<>> ELSE <<[type |-> "req"]>>]]
+        ReceiveReq(p, q) ==
+          /\\ network[q][p] # <<>> /\\ network' = [network EXCEPT ![q][p] = Tail(@)]
+          /\\ UNCHANGED asked
+        Next == \\E p \\in Proc : Ask(p) \\/ \\E q \\in Proc : ReceiveReq(p, q)
+        ====
+        """);
+    String message = ".sv-message[data-from='%d'][data-to='%d']";
+    explore(
+        Exploration.ofSpec(
+            new SpecSource("Ask", List.of(directory), "Ask.cfg", "INIT Init NEXT Next")),
+        () -> {
+          assertThat(count(".play-wire")).isZero();
+          take("'1' Ask");
+          assertThat(count(".play-wire")).isEqualTo(2);
+          take("'2' Ask");
+          assertThat(count(".sv-message .play-step")).isEqualTo(4);
+          assertThat(
+                  number(
+                      "return new Set([...document.querySelectorAll('.play-dot')]"
+                          + ".map((dot) => dot.style.transform)).size"))
+              .isEqualTo(4);
+
+          find(".play-wire[aria-label$='1 and 2']").sendKeys(Keys.ENTER);
+          awaitPlayer();
+          for (String blocked : List.of(message.formatted(1, 2), message.formatted(2, 1))) {
+            click(blocked + " .refused");
+            assertThat(text(".play-caption")).contains("The link between 1 and 2 is cut.");
+          }
+
+          click(message.formatted(2, 3) + " .play-step");
+          assertThat(count(message.formatted(2, 3) + ".sv-gone")).isOne();
+          assertThat(count(".sv-gone")).isOne();
+          assertThat(text(".play-caption")).contains("ReceiveReq(3, 2)").doesNotContain("stays");
+        });
+  }
+
+  @Test
+  @Tag("long")
+  void a_spec_whose_messages_have_no_known_link_has_no_map() throws Exception {
+    Files.writeString(
+        directory.resolve("Ring.tla"),
+        """
+        ---- MODULE Ring ----
+        EXTENDS Naturals
+        VARIABLES seen, msgs
+        Node == 1..3
+        Init == seen = [n \\in Node |-> {}] /\\ msgs = [n \\in Node |-> {n}]
+        Pass(n) == \\E id \\in msgs[n] :
+          /\\ msgs' = [msgs EXCEPT ![n] = @ \\ {id}, ![(n % 3) + 1] = @ \\cup {id}]
+          /\\ seen' = [seen EXCEPT ![n] = @ \\cup {id}]
+        Next == \\E n \\in Node : Pass(n)
+        ====
+        """);
+    explore(
+        Exploration.ofSpec(
+            new SpecSource("Ring", List.of(directory), "Ring.cfg", "INIT Init NEXT Next")),
+        () -> {
+          take("'1' Pass");
+
+          assertThat(count(".sv-message:not(.sv-gone)")).isEqualTo(3);
+          assertThat(count(".play-map[hidden]")).isOne();
+        });
+  }
+
+  @Test
+  void the_map_offers_only_the_links_that_messages_cross() throws Exception {
     Files.writeString(
         directory.resolve("Poll.tla"),
         """
@@ -343,13 +421,16 @@ final class PlaygroundBrowserTest {
     explore(
         Exploration.ofSpec(new SpecSource("Poll", List.of(directory), "Poll.cfg", config)),
         () -> {
-          for (int links = 0; links < 2; links++) {
-            find(".play-wire[aria-pressed=false][aria-label*=r1]").sendKeys(Keys.ENTER);
-            awaitPlayer();
-          }
+          take("r1 RMPrepare");
+          assertThat(count(".play-wire")).isOne();
+          find(".play-wire[aria-label$='TM and r1']").sendKeys(Keys.ENTER);
+          awaitPlayer();
           play("Play", "waiting");
 
-          assertThat(text(".play-news")).contains("Cut off: r1", "At least one message waits.");
+          assertThat(count(".play-wire")).isEqualTo(3);
+          assertThat(count(".play-wire[aria-label*=TM]")).isEqualTo(3);
+          assertThat(text(".play-news"))
+              .contains("between TM and r1", "At least one message waits.");
           assertThat(text(".play-counter")).isEqualTo("Step 5");
         });
   }

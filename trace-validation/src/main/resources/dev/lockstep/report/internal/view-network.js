@@ -83,7 +83,7 @@ class ViewNetwork {
       const id = [holder, ...keys, textOf(value)].join("\n");
       // Equal messages in an ordered channel are listed separately, because others may stand between them.
       const number = isOrdered ? repeats.set(id, (repeats.get(id) ?? 0) + 1).get(id) : 0;
-      const message = found.get(id + "\n" + number) ?? { value, ...this.envelope(value, keys), copies: 0, isOrdered, hint };
+      const message = found.get(id + "\n" + number) ?? { id, keys, number, value, ...this.envelope(value, keys), copies: 0, isOrdered, hint };
       message.copies += copies;
       found.set(id + "\n" + number, message);
     };
@@ -122,11 +122,14 @@ class ViewNetwork {
     const now = this.find(state, nodes);
     const was = before ? this.find(before, nodes) : now;
     const fates = new Map([...lost.map((value) => [textOf(value), "lost"]), ...received.map((value) => [textOf(value), "received"])]);
+    // If a step removes a message from one channel, it does not receive the equal messages of other channels.
+    const taken = new Set([...was].filter(([id, { copies }]) => (now.get(id)?.copies ?? 0) < copies).map(([, { value }]) => textOf(value)));
     const gone = [...was].filter(([id]) => !now.has(id)).map(([, message]) => ({ ...message, isGone: true }));
     return [...gone, ...[...now].map(([id, message]) => ({ ...message, copiesBefore: was.get(id)?.copies ?? 0 }))].map((message) => ({
       ...message,
       changed: message.isGone || message.copies < message.copiesBefore ? fates.get(textOf(message.value)) ?? "removed"
-        : message.copies > message.copiesBefore ? "new" : !message.isOrdered && fates.get(textOf(message.value)) === "received" && "received",
+        : message.copies > message.copiesBefore ? "new"
+          : !message.isOrdered && !taken.has(textOf(message.value)) && fates.get(textOf(message.value)) === "received" && "received",
     }));
   }
 
@@ -134,7 +137,7 @@ class ViewNetwork {
   inbox(place, messages, options, room = 3) {
     const term = ({ value }) => (value.kind === "r"
       ? Number(value.parts.find((part, at) => VIEW_TERM.test(value.names[at]) && !/last|prev/i.test(value.names[at]) && viewIsNumber(part))?.text ?? 0) : 0);
-    const ranked = messages.map((message) => ({ message, isOld: !message.changed && Boolean(options.isOld?.(message.value)), term: message.isOrdered ? 0 : term(message) }))
+    const ranked = messages.map((message) => ({ message, isOld: !message.changed && Boolean(options.isOld?.(message.value, message)), term: message.isOrdered ? 0 : term(message) }))
       .sort((one, other) => Boolean(other.message.changed) - Boolean(one.message.changed) || one.isOld - other.isOld || other.term - one.term);
     const changed = messages.filter((message) => message.changed && !message.isGone).length;
     const few = Math.min(ranked.filter((each) => !each.isOld).length, Math.max(room, options.controlsOfMessage ? 8 : Math.min(changed, 6)));
@@ -156,7 +159,7 @@ class ViewNetwork {
     const context = { place, hint: { none: message.hint?.none }, depth: 1, quiet: true };
     const fields = value.kind === "r" ? this.painter.fields(value, message.hint).filter((field) => !used.includes(field))
       .sort((one, other) => (viewPart(value, one).kind !== "a") - (viewPart(value, other).kind !== "a")) : [];
-    const controls = isGone ? null : options.controlsOfMessage?.(value);
+    const controls = isGone ? null : options.controlsOfMessage?.(value, message);
     return h("div", { class: "sv-message" + (changed ? " sv-" + changed : "") + (isGone ? " sv-gone" : ""), "data-from": from, "data-to": to },
       h("div", { class: "sv-envelope" }, h("b", {}, type ?? (value.kind === "r" ? "message" : plainText(value, 60))), " ",
         from || to ? h("span", { class: "sv-route" }, ViewNetwork.route(from, to)) : null, " ",

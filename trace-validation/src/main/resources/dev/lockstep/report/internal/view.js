@@ -58,12 +58,6 @@ class StateView {
     return this.layout.faulty.has(card.name) ? { word: "faulty", colour: "sv-red" } : null;
   }
 
-  /** Returns the distinct messages in flight. */
-  messages(state) {
-    const found = this.network.find(state, new Set(this.nodes(state)));
-    return [...new Map([...found.values()].map(({ value }) => [textOf(value), value])).values()];
-  }
-
   /** Returns the type and the endpoints of a message, such as "Vote s2 → s1". */
   describe(message) {
     const { type, from, to } = this.network.envelope(message);
@@ -73,10 +67,10 @@ class StateView {
   /**
    * Shows a state, and marks how it differs from `before`, which may be null. All options may be left out:
    * `actor` names the node that took the step, `received` and `lost` list the messages that it received or lost,
-   * `rejected` is the text of a call that the spec does not allow in this state, `isOld(message)` selects messages to fold,
+   * `rejected` is the text of a call that the spec does not allow in this state, `isOld(value, message)` selects messages to fold,
    * `arrival(message)` returns a number by which the messages of a receiver are ordered, so that they keep their places,
    * `hasCrashed(name)` tells whether a node that is down has crashed, `messagesIn` is an element for the messages, apart from the cards,
-   * and `controlsOfNode(name)` and `controlsOfMessage(message)` return an element to put on a card or a message, or null.
+   * and `controlsOfNode(name)` and `controlsOfMessage(value, message)` return an element to put on a card or a message, or null.
    */
   show(state, before, options = {}) {
     this.shown = { state, before, options };

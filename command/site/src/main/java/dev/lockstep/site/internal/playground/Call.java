@@ -3,9 +3,11 @@ package dev.lockstep.site.internal.playground;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import dev.lockstep.diagram.internal.ActionKind;
 import dev.lockstep.diagram.internal.Exchange;
+import dev.lockstep.diagram.internal.Roles;
 import dev.lockstep.report.internal.ValueTable;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
@@ -103,15 +105,20 @@ final class Call {
   }
 
   Optional<TlaValue> message() {
-    return message;
+    return message.map(Roles::withoutChannel);
   }
 
-  /** Returns the members that steps and refused steps share. */
+  /** Returns the members that steps and refusals share, with the message's channel if known. */
   ObjectNode json(ValueTable values) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("action", action.name());
     ArrayNode arguments = json.putArray("args");
     action.arguments().forEach(argument -> arguments.add(values.indexOf(argument)));
     json.put("actor", actor.orElse(null)).put("kind", kind.word());
-    return json.put("message", message.map(values::indexOf).orElse(null));
+    if (message.orElse(null) instanceof TlaValue.RecordOf placed
+        && Roles.withoutChannel(placed) instanceof TlaValue.RecordOf plain) {
+      Maps.filterKeys(placed.fields(), field -> !plain.fields().containsKey(field))
+          .forEach((_, channel) -> json.put("channel", Roles.word(channel)));
+    }
+    return json.put("message", message().map(values::indexOf).orElse(null));
   }
 }

@@ -226,18 +226,17 @@ final class StepFinder {
         Exchange step =
             Exchange.of(roles, call.action(), Optional.empty(), state.values(), target.values());
         // A crash stays on the card of its node, even if it removes a message.
-        List<TlaValue> concerned =
+        List<TlaValue> all =
             Stream.of(step.received(), step.lost(), step.removed(), step.copied())
                 .filter(_ -> !call.isFault() || step.actor().isEmpty())
-                .flatMap(List::stream)
-                .map(Roles::withoutChannel)
+                .<TlaValue>flatMap(List::stream)
                 .toList();
+        List<TlaValue> concerned = all.size() > 1 ? removed(all, target) : all;
+        Optional<TlaValue> only = concerned.stream().filter(_ -> concerned.size() == 1).findAny();
+        Optional<TlaValue> named =
+            call.action().arguments().stream().filter(messages::contains).findFirst();
         return call.as(
-            step,
-            Stream.concat(
-                    call.action().arguments().stream().filter(messages::contains),
-                    concerned.stream().filter(_ -> concerned.size() == 1))
-                .findFirst());
+            step, named.isEmpty() || named.equals(only.map(Roles::withoutChannel)) ? only : named);
       }
       for (TlaValue argument : call.action().arguments()) {
         if (argument instanceof TlaValue.RecordOf && messages.contains(argument)) {
@@ -271,9 +270,9 @@ final class StepFinder {
     /** Returns those of some messages of which {@code target} has fewer copies in flight. */
     private List<TlaValue> removed(Collection<TlaValue> candidates, SpecState target) {
       SortedMap<TlaValue, Integer> after = roles.messages(target.values());
-      return candidates.stream()
-          .filter(each -> after.getOrDefault(each, 0) < inFlight.getOrDefault(each, 0))
-          .toList();
+      Predicate<TlaValue> leaves =
+          each -> after.getOrDefault(each, 0) < inFlight.getOrDefault(each, 0);
+      return candidates.stream().filter(each -> leaves.test(Roles.withoutChannel(each))).toList();
     }
 
     Choices withObstacles() throws SpecException {

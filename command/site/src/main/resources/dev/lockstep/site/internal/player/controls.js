@@ -39,15 +39,14 @@ function appendInPages(list, items, elementOf, wrap = (button) => button) {
  * focus can stay where it is.
  */
 class StepControls {
-  /** `handlers` has the functions `choose(step, button)`, `preview(step or null)`, `isBlocked(step)` and `isRepeated(step)`. */
+  /** `handlers` has the functions `choose(step, button)`, `preview(step or null)`, `keyOf(step)` for its message, `isBlocked(step)` and `isRepeated(step)`. */
   constructor(position, wording, handlers) {
     this.position = position;
     this.wording = wording;
     this.handlers = handlers;
     this.planned = new Set([...position.plan.urgent, ...position.plan.background, ...position.plan.requests]);
-    const keyOf = (step) => (step.message ? textOf(step.message) : null);
-    this.stepsByMessage = groupedBy(position.steps, keyOf);
-    this.refusedByMessage = groupedBy(position.refused, keyOf);
+    this.stepsByMessage = Map.groupBy(position.steps, handlers.keyOf);
+    this.refusedByMessage = Map.groupBy(position.refused, handlers.keyOf);
   }
 
   ofNode(name) {
@@ -55,10 +54,10 @@ class StepControls {
     return this.row("node " + name, "Steps of " + name, this.byAction(steps));
   }
 
-  ofMessage(value) {
-    const steps = this.stepsByMessage.get(textOf(value)) || [];
+  ofMessage(value, key) {
+    const steps = this.stepsByMessage.get(key) || [];
     const receipts = this.byAction(steps.filter((step) => !step.fault));
-    const refusals = (this.refusedByMessage.get(textOf(value)) || []).filter((step) => !step.fault);
+    const refusals = (this.refusedByMessage.get(key) || []).filter((step) => !step.fault);
     const deliver = receipts.length === 0 && refusals.length > 0 ? [[this.wording.receipt(refusals[0]), [{ ...refusals[0], alternatives: refusals }]]]
       : receipts.length === 1 ? [[this.wording.receipt(receipts[0][1][0]), receipts[0][1]]] : receipts;
     deliver.filter(([, group]) => group.every(this.handlers.isRepeated)).forEach((entry) => (entry[0] += " again"));
@@ -67,35 +66,34 @@ class StepControls {
     if (losses.length === 1) {
       losses[0][0] = "Lose";
     }
-    const row = this.row("message " + textOf(value), "Steps for " + this.wording.message(value), [...deliver, ...faults]);
+    const row = this.row("message " + key, "Steps for " + this.wording.message(value), [...deliver, ...faults]);
     row.classList.add("of-message");
     return row;
   }
 
   /** Returns whether delivering a message would change nothing, or is not possible a second time. */
-  isSpent(value, wasDelivered) {
-    const receipts = (this.stepsByMessage.get(textOf(value)) || []).filter((step) => !step.fault);
+  isSpent(key, wasDelivered) {
+    const receipts = (this.stepsByMessage.get(key) || []).filter((step) => !step.fault);
     // An exercise may need a duplicate.
     const isNeedless = (step) => this.handlers.isRepeated(step) && !this.wording.about.exercise;
     return (wasDelivered || receipts.length > 0) && receipts.every((step) => step.idle || isNeedless(step));
   }
 
   /** Returns whether Play would deliver a message. */
-  isAwaited(value) {
-    return (this.stepsByMessage.get(textOf(value)) || []).some((step) => this.planned.has(step.id));
+  isAwaited(key) {
+    return (this.stepsByMessage.get(key) || []).some((step) => this.planned.has(step.id));
   }
 
   /** Returns a row for the steps that are on no card and no message, or null. */
-  others(nodes, messages) {
-    const shown = new Set(messages.map(textOf));
-    const steps = this.position.steps.filter((step) => (step.message ? !shown.has(textOf(step.message)) : !nodes.includes(step.actor)));
+  others(nodes, keys) {
+    const steps = this.position.steps.filter((step) => (step.message ? !keys.includes(this.handlers.keyOf(step)) : !nodes.includes(step.actor)));
     return steps.length ? this.row("other", "Other steps", this.byAction(steps)) : null;
   }
 
   /** Groups steps by action. Faults come last. The order does not depend on the state, so that buttons move as little as possible. */
   byAction(steps) {
     const order = Object.keys(this.wording.about.actions || {});
-    return [...groupedBy(steps, (step) => step.action).values()]
+    return [...Map.groupBy(steps, (step) => step.action).values()]
       .sort(([one], [other]) => one.fault - other.fault || order.indexOf(one.action) - order.indexOf(other.action))
       .map((group) => [this.wording.name(group[0]), group]);
   }

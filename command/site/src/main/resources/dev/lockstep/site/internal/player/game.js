@@ -19,6 +19,8 @@ class Game {
     // The initial position, and then each step with the position after it. The moves after `at` have been undone.
     this.moves = [];
     this.at = 0;
+    // The ids of the steps that follow the last move in a run which the source does not allow. A later version of the spec may allow them.
+    this.tail = [];
   }
 
   get position() {
@@ -43,6 +45,7 @@ class Game {
   async start(initial) {
     this.moves = [{ step: null, position: await this.source.position([initial]) }];
     this.initial = initial;
+    this.tail = [];
     this.at = 0;
   }
 
@@ -51,6 +54,7 @@ class Game {
     if (this.moves[this.at + 1]?.step.id !== step.id) {
       const position = await this.source.position([...this.path, step.id]);
       this.moves.splice(this.at + 1, Infinity, { step, position });
+      this.tail = [];
     }
     this.at++;
   }

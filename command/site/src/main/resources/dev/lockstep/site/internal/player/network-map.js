@@ -21,9 +21,9 @@ class NetworkMap extends Links {
     const awaited = steps.filter((step) => this.route(step) && (plan.urgent.includes(step.id) || plan.background.includes(step.id)));
     this.dots = new Map(awaited.map((step) => [step.id, this.dot(this.route(step))]));
     const focused = [...this.picture.children].indexOf(document.activeElement);
-    fill(this.picture, shown.flatMap((one, at) => shown.slice(at + 1).map((other) => this.wire(one, other))),
+    fill(this.picture, shown.flatMap((one, at) => shown.slice(at + 1).filter((other) => !this.guesses || this.known.has(Links.link(one, other))).map((other) => this.wire(one, other))),
       shown.map((name) => {
-        const { word, colour } = view.status(cards.get(name));
+        const { word, colour } = cards.has(name) ? view.status(cards.get(name)) : { word: "", colour: "sv-grey" };
         const node = svgNode(name, this.places.get(name), colour);
         node.append(svgElement("text", { y: this.places.get(name).y < -1 ? -25 : 25, class: "play-status" }, word));
         return node;

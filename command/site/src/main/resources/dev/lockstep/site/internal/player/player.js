@@ -193,12 +193,16 @@ class Player {
       const { path, cuts = [], undone = [], titles, isSolution } = run ?? { path: this.about.opening };
       this.autoplay.pause();
       const stop = await game.follow([...path, ...undone]);
+      game.tail = stop?.number ? [...path, ...undone].slice(stop.number) : [];
       game.goTo(path.length - 1);
       this.isSolution = Boolean(isSolution && this.exercise && !stop);
       this.ensureView();
+      // The steps that showed a link to be known may no longer be in the run.
+      const named = map.guesses ? this.view.nodes(game.position.state) : [];
+      map.known = new Set(cuts.filter((link) => named.some((one) => named.some((other) => one < other && Links.link(one, other) === link))));
       map.findNodes(this.view, game.position.state);
       const links = map.nodes.flatMap((one) => map.nodes.filter((other) => other !== one).map((other) => Links.link(one, other)));
-      map.cut = new Set(cuts.filter((link) => links.includes(link)));
+      map.cut = new Set(cuts.filter((link) => links.includes(link) && (!map.guesses || map.known.has(link))));
       this.reported = runText(this.currentRun());
       if (stop?.number < path.length) {
         return this.describeStop(stop, { path, cuts }, titles?.[stop.number]);
@@ -224,8 +228,8 @@ class Player {
   }
 
   currentRun() {
-    const { path, moves, at } = this.game;
-    return { path, cuts: [...this.map.cut], undone: moves.slice(at + 1).map(({ step }) => step.id), isSolution: this.isSolution };
+    const { path, moves, at, tail } = this.game;
+    return { path, cuts: [...this.map.cut], undone: [...moves.slice(at + 1).map(({ step }) => step.id), ...tail], isSolution: this.isSolution };
   }
 
   /** Tells the host the run, unless it is the one that was opened or reported last. */
@@ -296,13 +300,13 @@ class Player {
 
   ensureView() {
     if (!this.view) {
-      this.view = new StateView(this.about.settings, this.about.variables, this.game.moves[0].position.state);
+      this.view = this.map.view = new StateView(this.about.settings, this.about.variables, this.game.moves[0].position.state);
       this.nodes.prepend(this.view.element);
     }
   }
 
   show() {
-    const { game } = this;
+    const { game, map } = this;
     this.ensureView();
     const focus = this.rememberFocus();
     const { arrivals, delivered } = this.messagesSoFar();
@@ -312,22 +316,25 @@ class Player {
       choose: (step, button) => this.choose(step, button),
       preview: (step) => this.preview(step),
       isBlocked: (step) => this.map.blocks(step),
-      isRepeated: (step) => Boolean(delivered.get(textOf(step.message))?.includes(step.actor)),
+      keyOf: (step) => (step.message ? map.locate(step).key : null),
+      isRepeated: (step) => Boolean(delivered.get(map.locate(step).key)?.includes(step.actor)),
     });
-    const isSpent = (value) => controls.isSpent(value, delivered.has(textOf(value)));
+    const isSpent = (key) => controls.isSpent(key, delivered.has(key));
+    const inFlight = map.inFlight(game.moves[game.at]);
     // A message that waits behind others or at a cut link is not old, even if Play cannot deliver it yet.
-    const queued = new Set(game.moves[game.at].inFlight.filter(({ from, to, isOrdered }) => isOrdered || this.map.isCut(from, to)).map(({ value }) => textOf(value)));
+    const queued = new Set(inFlight.filter(({ from, to, isOrdered }) => isOrdered || map.isCut(from, to)).map((message) => map.keyOf(message)));
+    const isOld = (key) => (this.autoplay.isOn ? !controls.isAwaited(key) && (!queued.has(key) || isSpent(key)) : isSpent(key));
     this.view.show(game.position.state, game.before, {
       actor: game.lastStep?.actor,
       received: game.lastStep?.message && !game.lastStep.fault ? [game.lastStep.message] : [],
-      isOld: (value) => (this.autoplay.isOn ? !controls.isAwaited(value) && (!queued.has(textOf(value)) || isSpent(value)) : isSpent(value)),
+      isOld: (value, message) => isOld(map.keyOf(message)),
       arrival: (value) => arrivals.get(textOf(value)) ?? 0,
       hasCrashed: (name) => this.hasCrashed(name),
       messagesIn: this.messages,
       controlsOfNode: (name) => controls.ofNode(name),
-      controlsOfMessage: (value) => controls.ofMessage(value),
+      controlsOfMessage: (value, message) => (map.guesses && message.number > 1 ? null : controls.ofMessage(value, map.keyOf(message))),
     });
-    const others = controls.others(this.view.nodes(game.position.state), this.view.messages(game.position.state));
+    const others = controls.others(this.view.nodes(game.position.state), inFlight.map((message) => map.keyOf(message)));
     fill(this.others, others && [h("h3", {}, this.board.querySelector(":is(.sv, .play-messages) .play-step") ? "Other steps" : "Steps"), others]);
     this.map.show(this.view, game.position);
     this.announcements.show(game.moves.slice(0, game.at + 1));
@@ -343,21 +350,20 @@ class Player {
 
   /**
    * Returns the order in which the messages of this run were first seen, and the receivers of the messages that stayed in the network
-   * after their delivery, by the texts of the messages.
+   * after their delivery, by the keys of the messages.
    */
   messagesSoFar() {
     const arrivals = new Map();
     const delivered = new Map();
-    const copies = (move, text) => move.inFlight.filter(({ value }) => textOf(value) === text).reduce((sum, message) => sum + message.copies, 0);
+    const { map } = this;
     this.game.moves.slice(0, this.game.at + 1).forEach((move, at, moves) => {
-      move.inFlight ??= [...this.view.network.find(move.position.state, new Set(this.view.nodes(move.position.state))).values()];
-      move.messages ??= move.inFlight.map(({ value }) => textOf(value));
+      move.messages ??= map.inFlight(move).map(({ value }) => textOf(value));
       move.messages.forEach((text) => arrivals.set(text, arrivals.get(text) ?? arrivals.size));
-      const text = move.step?.message && textOf(move.step.message);
-      if (text && copies(move, text) < copies(moves[at - 1], text)) {
-        delivered.delete(text);
-      } else if (text && !move.step.fault) {
-        delivered.set(text, [...(delivered.get(text) ?? []), move.step.actor]);
+      const key = move.step?.message && map.locate(move.step, at - 1).key;
+      if (key && map.copies(move, key) < map.copies(moves[at - 1], key)) {
+        delivered.delete(key);
+      } else if (key && !move.step.fault) {
+        delivered.set(key, [...(delivered.get(key) ?? []), move.step.actor]);
       }
     });
     return { arrivals, delivered };
@@ -609,7 +615,8 @@ class Player {
       tone = newTone;
       parts.push(h("p", {}, ...content));
     };
-    if (lastStep?.message && !lastStep.fault && !lastStep.idle && this.isFirstReceipt(at) && this.game.moves[at].messages.includes(textOf(lastStep.message))) {
+    const copies = (index) => this.map.copies(this.game.moves[index], this.map.locate(lastStep, at - 1).key);
+    if (lastStep?.message && !lastStep.fault && !lastStep.idle && this.isFirstReceipt(at) && copies(at) > 0 && (!this.map.guesses || copies(at) >= copies(at - 1))) {
       add("", "The message stays in the network, which may deliver it again.");
     }
     const repeated = lastStep?.idle ? path.lastIndexOf(lastStep.id, at - 1) : -1;

@@ -21,6 +21,8 @@ const MAX_MAP_NODES = 8;
 class Links {
   cut = new Set();
   nodes = [];
+  /** The links that a message is known to cross, and those that the address cuts. */
+  known = new Set();
   /** The names of the cards whose nodes are down. */
   down = [];
   /** The run, which Play sets. */
@@ -34,23 +36,62 @@ class Links {
     return this.cut.has(Links.link(one, other));
   }
 
-  /** Finds the nodes of a state. There are none if the state has no map. */
-  findNodes(view, state) {
-    const cards = view.cards(state);
-    // A card that has only buttons, such as that of the environment, is no node of the network.
-    const endpoints = [...view.network.routes.values()].flatMap(({ from, to }) => [from, to]);
-    const names = view.nodes(state).filter((name) => cards.get(name).values.size > 0 || view.layout.known.has(name) || endpoints.includes(name));
-    this.view = view;
-    this.down = names.filter((name) => view.layout.isDown(cards.get(name), view.layout.forms(cards.get(name))));
-    this.nodes = names.length < 2 || names.length > MAX_MAP_NODES || view.network.holders(state).length === 0 ? [] : names;
+  /** Returns whether the spec leaves it to the page to find out who sends and receives its messages. */
+  get guesses() {
+    return Boolean(this.game?.source.about.guessesActors);
   }
 
-  /** Returns the sender, the receiver and the type of the message that a step delivers, or null. */
-  envelope(step) {
+  /** Finds the nodes of a state. There are none if the state has no map. */
+  findNodes(view, state) {
+    this.view = view;
+    const cards = view.cards(state);
+    (this.guesses ? this.game.moves : []).forEach((move, at) => {
+      // A step that names no message can still take one from a channel, which takeUnlessBlocked notices.
+      move.routes ??= [...move.position.steps.map((step) => this.envelope(step, at)),
+        ...this.inFlight(move).filter(({ from, to, keys, isOrdered }) => (isOrdered || keys.length > 1) && cards.has(from) && cards.has(to))];
+      move.routes.filter((route) => route && route.from !== route.to).forEach(({ from, to }) => this.known.add(Links.link(from, to)));
+    });
+    // A card that has only buttons, such as that of the environment, is no node of the network.
+    const endpoints = [...view.network.routes.values()].flatMap(({ from, to }) => [from, to]);
+    const carded = view.nodes(state).filter((name) => cards.get(name).values.size > 0 || view.layout.known.has(name) || endpoints.includes(name));
+    const names = [...new Set([...carded, ...[...this.known].flatMap((link) => link.split(" and "))])];
+    this.down = carded.filter((name) => view.layout.isDown(cards.get(name), view.layout.forms(cards.get(name))));
+    this.nodes = (this.guesses ? this.known.size === 0 : names.length < 2) || names.length > MAX_MAP_NODES || view.network.holders(state).length === 0 ? [] : names;
+  }
+
+  /** Returns the messages in flight after a move. */
+  inFlight(move) {
+    return (move.inFlight ??= [...this.view.network.find(move.position.state, new Set(this.view.nodes(move.position.state))).values()]);
+  }
+
+  /** Returns the text that identifies a message in flight. In a user's spec, equal messages may be in different channels. */
+  keyOf(message) {
+    return this.guesses ? message.id : textOf(message.value);
+  }
+
+  copies(move, key) {
+    move.byKey ??= Map.groupBy(this.inFlight(move), (message) => this.keyOf(message));
+    return (move.byKey.get(key) ?? []).reduce((sum, message) => sum + message.copies, 0);
+  }
+
+  /** Returns the `key` of the message of a step after move `at`, and the `keys` of its channel. If the channel is unknown, no message has that key. */
+  locate({ message, channel = "", actor }, at = this.game.at) {
+    // A channel is a path such as /1/"a"/"b" or /1/<<a, b>>, whose first part stands for the variable.
+    const path = channel.replace(/<<|>>|"/g, "").split(/\/|, /).slice(2);
+    const equal = (this.guesses ? this.inFlight(this.game.moves[at]) : [])
+      .filter(({ value, keys, number }) => number < 2 && same(value, message) && path.every((key, index) => key === keys[index]));
+    const found = equal.length > 1 ? equal.filter(({ to }) => to === actor) : equal;
+    return found.length === 1 ? { key: found[0].id, keys: found[0].keys } : { key: textOf(message), keys: [] };
+  }
+
+  /** Returns the sender, the receiver and the type of the message that a step after move `at` delivers, or null. */
+  envelope(step, at = this.game.at) {
     if (step.observedRoute || !step.message || step.fault) {
       return step.observedRoute ?? null;
     }
-    const { from = this.senderOf(step.message), to = step.actor, type } = this.view.network.envelope(step.message);
+    const { key, keys } = this.locate(step, at);
+    const ends = keys.length === 2 && keys.every((end) => this.view.layout.known.has(end)) ? keys : [];
+    const { from = this.senderOf(key, at), to = step.actor, type } = this.view.network.envelope(step.message, ends);
     return from && to ? { from, to, type } : null;
   }
 
@@ -66,12 +107,12 @@ class Links {
     return alone.length === 1 && this.cut.size === this.nodes.length - 1 ? alone[0] : undefined;
   }
 
-  /** Returns the node whose step put a message into the network. Some messages do not name their sender. */
-  senderOf(message) {
-    const { moves, at } = this.game;
-    const has = (move) => (move.network ??= new Set(this.view.messages(move.position.state).map(textOf))).has(textOf(message));
-    const before = moves.findLastIndex((move, index) => index <= at && !has(move));
-    return moves[before + 1]?.step?.actor;
+  /** Returns the node whose step put a message into the network, if that is known. Some messages do not name their sender. */
+  senderOf(key, at) {
+    const { moves } = this.game;
+    const before = moves.findLastIndex((move, index) => index <= at && this.copies(move, key) === 0);
+    const sends = moves.slice(before + 1, at + 1).filter((move, index) => index === 0 || this.copies(move, key) > this.copies(moves[before + index], key));
+    return this.guesses && new Set(sends.map(({ step }) => step?.actor)).size > 1 ? undefined : sends[0]?.step?.actor;
   }
 
   blocks(step) {
@@ -88,12 +129,11 @@ class Links {
     if (this.blocks(step)) {
       return false;
     }
-    const isUnknown = game.source.about.guessesActors && this.cut.size > 0 && !step.fault && !this.route(step);
+    const isUnknown = this.guesses && this.cut.size > 0 && !step.fault && !this.route(step);
     await game.take(step);
     if (isUnknown) {
-      const [before, after] = [game.before, game.position.state].map((state) => this.view.network.find(state, new Set(this.nodes)));
-      const taken = [...before].filter(([id, { to, copies }]) => to === step.actor && (after.get(id)?.copies ?? 0) < copies);
-      step.observedRoute = taken.map(([, message]) => message).find(({ from, to }) => this.isCut(from, to));
+      const [before, after] = game.moves.slice(game.at - 1);
+      step.observedRoute = this.inFlight(before).find(({ id, from, to }) => this.isCut(from, to) && this.copies(after, id) < this.copies(before, id) && to === step.actor);
       if (step.observedRoute) {
         game.moves.splice(game.at--);
         return false;

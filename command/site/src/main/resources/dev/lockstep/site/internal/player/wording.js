@@ -25,19 +25,6 @@ function shortened(text, length) {
   return text.length <= length ? text : text.slice(0, length - 1) + "…";
 }
 
-/** Returns a map from each key to the items that have it, in the order of their first occurrence. */
-function groupedBy(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.has(key)) {
-      groups.set(key, []);
-    }
-    groups.get(key).push(item);
-  }
-  return groups;
-}
-
 /** Describes the steps and changes of one spec. */
 class Wording {
   /** `message(value)` returns the type and the endpoints of a message. */
