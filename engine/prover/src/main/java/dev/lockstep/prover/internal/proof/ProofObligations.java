@@ -386,7 +386,11 @@ public final class ProofObligations {
             .filter(Objects::nonNull)
             .forEach(ofStep::add);
         Hypotheses given = with(hypotheses(assumed, claim.name(), usable), guard, TRUE, ofStep);
+        int first = all.size();
         Expr goal = requireDefined(claim.name(), given, () -> both.formula(claim.formula()));
+        // A primed hint that justifies the call of a contract would distract the solver here.
+        all.subList(first, all.size()).forEach(defined -> ofStep.remove(defined.goal()));
+        given = with(hypotheses(assumed, claim.name(), usable), guard, TRUE, ofStep);
         found.add(
             new Obligation(Kind.STEP, claim.name(), step.action(), step.place(), given, goal));
         shown.put(Claim.identity(TermSyntax.operand(claim.formula(), 0)), goal);
@@ -399,13 +403,8 @@ public final class ProofObligations {
   private <T> T requireDefined(String subject, Hypotheses hypotheses, Supplier<T> evaluation) {
     List<EvaluationScope.Requirement> requirements = new ArrayList<>();
     T result = scope.checking(requirements, evaluation);
-    addRequirements(subject, hypotheses, requirements);
-    return result;
-  }
-
-  private void addRequirements(
-      String subject, Hypotheses hypotheses, List<EvaluationScope.Requirement> requirements) {
     requirements.forEach(one -> all.add(Obligation.of(one, subject, hypotheses)));
+    return result;
   }
 
   private Hypotheses hypotheses(Expr assumed, String subject, List<Invariant> usable) {

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -290,7 +291,10 @@ public final class Contracts {
             ofCondition, () -> state.formula(applied(contract.requires(), state, arguments)));
     known.addAll(condition.split(Expr.Op.AND));
     List<Requirement> ofBody = new ArrayList<>();
-    var _ = scope.checking(ofBody, () -> checkBody(contract, state, arguments));
+    // After a step, the hypotheses hold only for its parameters, so these must stay free.
+    List<Expr> free = List.copyOf(and(and(types), and(others), condition).free());
+    Supplier<SymbolicValue> body = () -> checkBody(contract, state, arguments);
+    var _ = scope.within(free, TRUE, () -> scope.checking(ofBody, body));
     known.clear();
     String name = contract.definition().name();
     return List.of(

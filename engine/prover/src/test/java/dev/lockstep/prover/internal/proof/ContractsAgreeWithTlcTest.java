@@ -94,4 +94,34 @@ final class ContractsAgreeWithTlcTest {
       }
     }
   }
+
+  @Test
+  void a_contract_may_use_an_invariant_after_a_step_with_parameters(@TempDir Path directory)
+      throws Exception {
+    String module =
+        """
+        ---- MODULE Small ----
+        EXTENDS Integers
+        VARIABLE x
+        Spec == x = 0 /\\ [][\\E n \\in Nat : x' = n]_x
+        IsNatural == x >= 0
+        Positive(n) == IF x < 0 THEN 0 ELSE x + n
+        PositiveRequires(n) == n >= 0
+        PositiveEquals(n) == %s
+        PositiveUses == <<IsNatural>>
+        Stays == [][Positive(1)' > 0]_x
+        StaysUses == <<IsNatural'>>
+        THEOREM Spec => []IsNatural /\\ Stays
+        ====
+        """;
+    try (SmtSolver solver = SmtSolver.bundled()) {
+      AttemptPortfolio portfolio = new AttemptPortfolio(solver, 1, 0);
+      ProofObligations right = TheoremsTest.translate(module.formatted("x + n"), directory);
+      ProofObligations wrong = TheoremsTest.translate(module.formatted("n"), directory);
+
+      assertThat(CatalogProofs.firstOpen(right, portfolio)).isEmpty();
+      assertThat(CatalogProofs.firstOpen(wrong, portfolio))
+          .hasValueSatisfying(title -> assertThat(title).contains("it equals PositiveEquals"));
+    }
+  }
 }
