@@ -25,6 +25,7 @@ import dev.lockstep.prover.internal.symbolic.SymbolicValue.Guarded;
 import dev.lockstep.prover.internal.symbolic.SymbolicValue.Kind;
 import dev.lockstep.prover.internal.symbolic.SymbolicValue.Scalar;
 import dev.lockstep.prover.internal.symbolic.SymbolicValue.Sequence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -44,8 +45,27 @@ public final class SymbolicChoose {
 
   public static SymbolicValue any(
       EvaluationScope scope, SetValue set, Function<SymbolicValue, Expr> condition) {
+    if (isSingleton(set)) {
+      // No symbol is needed here, so the element may even be a function.
+      scope.require("CHOOSE finds an element", () -> set.exists(condition));
+      List<SymbolicValue> elements = new ArrayList<>();
+      set.forEach(elements::add);
+      return elements.getFirst();
+    }
     return choose(
         scope, set, condition, or(hasRemainder(scope, set, condition), set.exists(condition)));
+  }
+
+  /** Returns whether the form of a set shows that it has exactly one element. */
+  private static boolean isSingleton(SetValue set) {
+    return switch (set) {
+      case SymbolicSets.Listed listed -> listed.elements().size() == 1;
+      case SymbolicSets.Image image -> isSingleton(image.base());
+      case SymbolicSets.Defined product ->
+          !product.factors().isEmpty()
+              && product.factors().stream().allMatch(SymbolicChoose::isSingleton);
+      default -> false;
+    };
   }
 
   /**

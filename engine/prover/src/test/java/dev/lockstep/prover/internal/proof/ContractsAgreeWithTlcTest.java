@@ -60,6 +60,8 @@ final class ContractsAgreeWithTlcTest {
           "ENABLED Take(x)",
           "Floor(y + 1, x + 1) = 2 /\\ Floor(x, 3) < 3",
           "Twice([a |-> x] @@ [a |-> 7, b |-> TRUE]) > 3",
+          "(CHOOSE f \\in {[n \\in 0..x |-> n + y]} : TRUE)[x] = 3",
+          "(CHOOSE f \\in {[n \\in 0..a |-> n + b] : a \\in {x}, b \\in {y}} : f[0] = 1)[x] > 2",
           "(CHOOSE n \\in {k + y : k \\in 0..x} : \\A k \\in 0..x : n >= k + y) = 3");
 
   @Test
