@@ -1,7 +1,8 @@
 -------------------------- MODULE RaftChangesProof --------------------------
 (***************************************************************************)
 (* The part of the safety proof of Raft with changes of membership that    *)
-(* does not depend on how voters change.  RaftMembershipProof uses it.     *)
+(* does not depend on how voters change.  RaftMembershipProof and          *)
+(* RaftJointProof use it.                                                  *)
 (*                                                                         *)
 (* All entries that leaders have ever created form a tree.  An entry is    *)
 (* identified by its term and index, the root is <<0, 0>>, and every log   *)

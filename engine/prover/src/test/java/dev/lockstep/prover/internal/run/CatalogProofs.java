@@ -61,6 +61,7 @@ public final class CatalogProofs {
           "percolator",
           "two-phase-locking",
           "write-ahead-log",
+          "write-ahead-log-checkpoint",
           "chain-replication",
           "global-snapshot");
 
