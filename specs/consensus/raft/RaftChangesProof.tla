@@ -345,8 +345,6 @@ VotersAreInherited ==
        /\ k >= lastChange[t][n] =>
             oldVoters[s][k] = oldVoters[t][n] /\ newVoters[s][k] = newVoters[t][n]
 
-VotersAreInheritedUses == <<NextIsNew, LogsEndInTree>>
-
 \* AtEnd(f, i) is the value of f for the last entry of the log of i.
 AtEnd(f, i) == f[LastTerm(i)][Len(log[i])]
 
@@ -363,6 +361,8 @@ LogsInheritVoters ==
 
 LEMMA /\ VotersAreInherited /\ LogsAreInTree /\ LogsEndInTree /\ ValuesAreCopied
       => LogsInheritVoters
+
+VotersAreInheritedUses == <<NextIsNew, LogsEndInTree, LogsInheritVoters>>
 
 \* AtParent(f, i, n) is the value of f for the entry before entry n of i's log.
 AtParent(f, i, n) == f[TermIn(log[i], n - 1)][n - 1]
