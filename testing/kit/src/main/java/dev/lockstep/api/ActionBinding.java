@@ -167,7 +167,11 @@ final class ActionBinding {
         .toList();
   }
 
+  @SuppressWarnings("unchecked") // a typed driver receives the spec's values
   private List<TlaValue> inputs(List<?> arguments) {
+    if (outputs.isEmpty()) {
+      return (List<TlaValue>) arguments;
+    }
     List<TlaValue> inputs = new ArrayList<>(arguments.size());
     for (int i = 0; i < arguments.size(); i++) {
       if (!rules.outputs().contains(i)) {

@@ -63,8 +63,9 @@ public final class ValueSnapshot {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof ValueSnapshot that
-        && Arrays.equals(tokens, 0, size, that.tokens, 0, that.size);
+    return this == other
+        || (other instanceof ValueSnapshot that
+            && Arrays.equals(tokens, 0, size, that.tokens, 0, that.size));
   }
 
   @Override

@@ -48,6 +48,14 @@ final class PostmanFlow {
   private final int[] distance;
   private final int[] next;
 
+  /** The arcs without reduced cost, which alone can carry flow in a round, and their other ends. */
+  private final IntList tightArcs = new IntList();
+
+  private final IntList tightEnds = new IntList();
+
+  /** The position of each node's first arc in {@link #tightArcs}. */
+  private final int[] firstTight;
+
   private PostmanFlow(StateGraph graph) {
     this.graph = graph;
     this.n = graph.states();
@@ -59,6 +67,7 @@ final class PostmanFlow {
     this.potential = new int[n + 1];
     this.distance = new int[n + 1];
     this.next = new int[n + 1];
+    this.firstTight = new int[n + 2];
     for (int edge = 0; edge < m; edge++) {
       inFirst[graph.target(edge) + 1]++;
       excess[graph.target(edge)]++;
@@ -81,6 +90,7 @@ final class PostmanFlow {
   static int[] counts(StateGraph graph) {
     PostmanFlow flow = new PostmanFlow(graph);
     while (flow.shortestDistances()) {
+      flow.findTightArcs();
       while (flow.computeLevels()) {
         flow.blockingFlow();
       }
@@ -212,13 +222,28 @@ final class PostmanFlow {
     return all;
   }
 
+  private void findTightArcs() {
+    tightArcs.clear();
+    tightEnds.clear();
+    for (int node = 0; node <= n; node++) {
+      for (int i = 0, degree = degree(node); i < degree; i++) {
+        int arc = arc(node, i);
+        if (reducedCost(node, arc) == 0) {
+          tightArcs.add(arc);
+          tightEnds.add(otherEnd(arc));
+        }
+      }
+      firstTight[node + 1] = tightArcs.size();
+    }
+  }
+
   /**
    * Numbers the nodes by their distance along zero-cost arcs, and returns whether a node with a
    * deficit was reached.
    */
   private boolean computeLevels() {
     Arrays.fill(distance, UNREACHED);
-    Arrays.fill(next, 0);
+    System.arraycopy(firstTight, 0, next, 0, n + 1);
     IntList queue = new IntList();
     for (int node = 0; node <= n; node++) {
       if (excess[node] > 0) {
@@ -233,10 +258,9 @@ final class PostmanFlow {
         found = true;
         continue;
       }
-      for (int i = 0, degree = degree(node); i < degree; i++) {
-        int arc = arc(node, i);
-        int to = otherEnd(arc);
-        if (distance[to] == UNREACHED && isUsable(arc) && reducedCost(node, arc) == 0) {
+      for (int i = firstTight[node]; i < firstTight[node + 1]; i++) {
+        int to = tightEnds.get(i);
+        if (distance[to] == UNREACHED && isUsable(tightArcs.get(i))) {
           distance[to] = distance[node] + 1;
           queue.add(to);
         }
@@ -262,20 +286,15 @@ final class PostmanFlow {
   private boolean augment(int from, IntList path) {
     int node = from;
     while (excess[node] >= 0) {
-      int arc = 0;
-      boolean advanced = false;
-      for (int degree = degree(node); next[node] < degree; next[node]++) {
-        arc = arc(node, next[node]);
-        if (isUsable(arc)
-            && distance[otherEnd(arc)] == distance[node] + 1
-            && reducedCost(node, arc) == 0) {
-          advanced = true;
-          break;
-        }
+      int i = next[node];
+      while (i < firstTight[node + 1]
+          && !(distance[tightEnds.get(i)] == distance[node] + 1 && isUsable(tightArcs.get(i)))) {
+        i++;
       }
-      if (advanced) {
-        path.add(arc);
-        node = otherEnd(arc);
+      next[node] = i;
+      if (i < firstTight[node + 1]) {
+        path.add(tightArcs.get(i));
+        node = tightEnds.get(i);
       } else if (path.isEmpty()) {
         return false;
       } else {

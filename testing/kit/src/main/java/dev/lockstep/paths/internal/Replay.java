@@ -10,6 +10,7 @@ import dev.lockstep.tlc.internal.spec.SpecStep;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,13 +26,15 @@ public final class Replay {
   private final Spec spec;
   private final StateGraph graph;
   private final boolean mergesStates;
+  private final ToLongFunction<SpecState> fingerprints;
   private final Map<Integer, SpecState> known = new LruMap<>(MAX_CACHED_STATES);
 
   /** Creates a replay of {@code graph}, which must have been built from {@code spec}. */
   public Replay(Spec spec, StateGraph graph) throws SpecException {
     this.spec = spec;
     this.graph = graph;
-    this.mergesStates = spec.reduction().view() || !spec.reduction().permutations().isEmpty();
+    this.mergesStates = StateGraph.mergesStates(spec);
+    this.fingerprints = StateGraph.fingerprintsOf(spec);
     rememberInitialStates();
   }
 
@@ -42,9 +45,9 @@ public final class Replay {
     }
     // Of several merged states, the graph has the steps of the first one within the constraints.
     for (SpecState state : spec.initialStates()) {
-      if (missing.containsKey(state.fingerprint())
+      if (missing.containsKey(fingerprints.applyAsLong(state))
           && (!mergesStates || spec.withinConstraints(state))) {
-        known.put(missing.remove(state.fingerprint()), state);
+        known.put(missing.remove(fingerprints.applyAsLong(state)), state);
       }
     }
   }
@@ -106,7 +109,9 @@ public final class Replay {
   private List<SpecStep> stepsMatching(int edge, List<SpecStep> steps) {
     return steps.stream()
         .filter(step -> step.action().name().equals(graph.call(edge).name()))
-        .filter(step -> step.target().fingerprint() == graph.fingerprint(graph.target(edge)))
+        .filter(
+            step ->
+                fingerprints.applyAsLong(step.target()) == graph.fingerprint(graph.target(edge)))
         .toList();
   }
 
@@ -117,7 +122,7 @@ public final class Replay {
       return state;
     }
     for (SpecStep step : spec.successors(from, ActionFilter.only(graph.call(edge)))) {
-      if (step.target().fingerprint() == graph.fingerprint(number)
+      if (fingerprints.applyAsLong(step.target()) == graph.fingerprint(number)
           && (!mergesStates || spec.withinConstraints(from, step.target()))) {
         known.put(number, step.target());
         return step.target();

@@ -1,19 +1,23 @@
 package dev.lockstep.paths.internal;
 
 import dev.lockstep.common.internal.IntList;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.spec.ActionCall;
+import dev.lockstep.tlc.internal.spec.SpecState;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 
 /**
  * The states and steps of a bounded model, as a compact graph of numbers. States are numbered in
  * breadth-first order, starting with the initial states. The edges that leave a state have
  * consecutive numbers, in the order in which the spec generates them. For each state, the graph
- * keeps only TLC's fingerprint. {@link Replay} reconstructs the values of the state's variables.
+ * keeps only a {@linkplain #fingerprintsOf fingerprint}. {@link Replay} reconstructs the values of
+ * the state's variables.
  *
  * <p>Instances are immutable and thread-safe.
  */
@@ -61,6 +65,16 @@ public final class StateGraph {
         }
       }
     }
+  }
+
+  /** Returns the function that gives the fingerprint of a state in the graph of {@code spec}. */
+  public static ToLongFunction<SpecState> fingerprintsOf(Spec spec) {
+    return mergesStates(spec) ? SpecState::fingerprint : SpecState::hash;
+  }
+
+  /** Returns whether a {@code VIEW} or {@code SYMMETRY} gives several states the same number. */
+  public static boolean mergesStates(Spec spec) {
+    return spec.reduction().view() || !spec.reduction().permutations().isEmpty();
   }
 
   /** Returns the number of states. */
@@ -130,7 +144,7 @@ public final class StateGraph {
     return depth[state];
   }
 
-  /** Returns TLC's fingerprint of {@code state}. */
+  /** Returns the fingerprint of {@code state}. */
   public long fingerprint(int state) {
     return fingerprints[state];
   }

@@ -8,7 +8,6 @@ import dev.lockstep.paths.internal.StateGraph.GraphArrays;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.internal.spec.ActionCall;
-import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.tlc.internal.spec.StateSearch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,7 +77,9 @@ public final class StateGraphBuilder {
   }
 
   private StateGraph run() throws SpecException {
-    var search = new StateSearch(spec, SpecState::fingerprint, Integer.MAX_VALUE, _ -> {});
+    var search =
+        new StateSearch(
+            spec, StateGraph.fingerprintsOf(spec)::applyAsLong, Integer.MAX_VALUE, _ -> {});
     int initial = search.size();
     int endOfLevel = 0;
     Optional<String> exhausted = Optional.empty();

@@ -45,4 +45,12 @@ public interface SpecState {
    * one.
    */
   long fingerprint();
+
+  /**
+   * Returns a 64-bit hash of all variables, which may be much cheaper than a fingerprint. It must
+   * not be stored, or compared with that of another spec's state.
+   */
+  default long hash() {
+    return StateSearch.keyOfAllVariables(this);
+  }
 }

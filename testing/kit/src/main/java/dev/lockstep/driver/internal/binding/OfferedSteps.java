@@ -183,7 +183,10 @@ public final class OfferedSteps {
 
   /** Returns the wanted calls that are offered in a state, grouped by action. */
   private List<List<ActionCall>> candidates(SpecState state, Predicate<ActionCall> isWanted) {
-    if (actions.isEmpty()) {
+    if (actions.isEmpty()
+        || (fixedOffer != null
+            && fixedOffer.calls().isEmpty()
+            && fixedOffer.truncated().isEmpty())) {
       return List.of();
     }
     ActionNames.Offer offer = offerIn(state);

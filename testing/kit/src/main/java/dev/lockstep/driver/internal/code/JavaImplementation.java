@@ -26,6 +26,7 @@ import dev.lockstep.trace.internal.TraceHeader;
 import dev.lockstep.value.TlaValue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,9 +60,10 @@ public final class JavaImplementation implements CodeUnderTest {
   private final Optional<TypedSteps> typed;
   private final UnreadFailures unread;
   private final BackgroundWork background = new BackgroundWork();
-  private Map<Place, ShownValue> shown = Map.of();
+  private ShownState shown = new ShownState(List.of(), new ShownValue[0]);
 
-  private final ObservationCache observations = new ObservationCache();
+  /** The names that the driver has shown last, and their places. An abandoned call may set them. */
+  private volatile Map.Entry<String[], List<Place>> parsed = Map.entry(new String[0], List.of());
 
   /** The steps of the current path, for the report about a step that never returns. */
   private final List<ActionCall> path = new ArrayList<>();
@@ -196,7 +198,7 @@ public final class JavaImplementation implements CodeUnderTest {
 
   @Override
   public Map<Place, ShownValue> shown() {
-    return shown;
+    return shown.shown();
   }
 
   @Override
@@ -343,16 +345,24 @@ public final class JavaImplementation implements CodeUnderTest {
       throw new DriverException(
           "observe() returned null", "Return an empty map if nothing can be observed.");
     }
-    List<String> names = new ArrayList<>(observed.size());
-    List<ShownValue> values = new ArrayList<>(observed.size());
+    String[] names = new String[observed.size()];
+    ShownValue[] values = new ShownValue[names.length];
+    int index = 0;
     for (Map.Entry<String, ?> entry : observed.entrySet()) {
-      names.add(entry.getKey());
-      values.add(show(entry.getKey(), entry.getValue()));
+      names[index] = entry.getKey();
+      values[index++] = show(entry.getKey(), entry.getValue());
     }
-    ObservationCache.Observation observation =
-        observations.of(names, values.toArray(new ShownValue[0]));
-    shown = observation.shown();
-    return observation.state();
+    Map.Entry<String[], List<Place>> known = parsed;
+    if (!Arrays.equals(known.getKey(), names)) {
+      known = Map.entry(names, new ArrayList<>());
+      for (String name : names) {
+        known.getValue().add(place(name));
+      }
+      parsed = known;
+    }
+    ShownState state = new ShownState(known.getValue(), values);
+    shown = state;
+    return state;
   }
 
   public static Place place(String text) throws DriverException {

@@ -74,7 +74,8 @@ final class GraphIndex {
    * symmetry, the call may have other arguments than the edge.
    */
   Optional<ActionCall> call(TrialWalk walk, int edge) throws SpecException {
-    for (ModelState state : walk.states()) {
+    for (int i = 0; i < walk.states().size(); i++) {
+      ModelState state = walk.states().get(i);
       if (number(state) == graph.source(edge)) {
         return isSymmetric
             ? replay.steps(state.bounded(), edge).stream().map(SpecStep::action).findFirst()

@@ -100,7 +100,7 @@ public final class GraphTrial {
     Set<String> unsupported = rules.unsupported().keySet();
     if (unsupported.isEmpty()) {
       this.graph = fullGraph;
-    } else if (spec.reduction().view() || !spec.reduction().permutations().isEmpty()) {
+    } else if (StateGraph.mergesStates(spec)) {
       this.graph =
           StateGraphBuilder.exploreWithout(spec, unsupported, asked.exploration(), exploring);
     } else {
@@ -528,7 +528,7 @@ public final class GraphTrial {
       ActionCall call = planned.get();
       int before = index.position(walk());
       countStep();
-      if (before != GraphIndex.NONE) {
+      if (before != GraphIndex.NONE && !covered.tried.get(edge)) {
         covered.recordTried(before, graph.call(edge));
       }
       if (walk().take(call) == TrialWalk.StepOutcome.TAKEN) {

@@ -19,6 +19,9 @@ final class ExploredGraph {
   private final boolean isExact;
   private final FingerprintIndex numbers = new FingerprintIndex();
 
+  /** The states that satisfy the invariants. This outlasts the cache of {@link StateSpace}. */
+  private final BitSet sound = new BitSet();
+
   /**
    * Indexes a graph.
    *
@@ -32,12 +35,29 @@ final class ExploredGraph {
     }
   }
 
+  StateGraph graph() {
+    return graph;
+  }
+
   /** Returns the number of a state, or -1 if the graph lacks it. */
   int number(ModelState state) {
     if (state.number == ModelState.NOT_LOOKED_UP) {
       state.number = Math.max(-1, numbers.find(state.fingerprint()));
     }
     return state.number;
+  }
+
+  /** Returns the invariant that a state violates, if any. */
+  Optional<String> violatedIn(ModelState state, RequirementCheck check) {
+    int number = isExact ? number(state) : -1;
+    if (number >= 0 && sound.get(number)) {
+      return Optional.empty();
+    }
+    Optional<String> found = check.violatedIn(state.bounded());
+    if (number >= 0) {
+      sound.set(number, found.isEmpty());
+    }
+    return found;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.driver.internal.judge;
 
+import dev.lockstep.driver.internal.code.ShownState;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.SpecState;
@@ -7,8 +8,8 @@ import dev.lockstep.value.TlaValue;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,13 +44,21 @@ public final class ModelState {
   /** Whether the latest observation that fitted is known to omit nothing and to lose nothing. */
   boolean isShownExactly;
 
-  private @Nullable WeakReference<Object> fitting;
+  /** The content of the latest observation that has fitted, or a weak reference to it. */
+  private @Nullable Object fitting;
+
   private final Spec boundedSpec;
+  private final ToLongFunction<SpecState> fingerprints;
   private final int hash;
   private @Nullable SpecState bounded;
-  private OptionalLong fingerprint = OptionalLong.empty();
+  private long fingerprint;
 
-  ModelState(SpecState unbounded, Spec boundedSpec, boolean isOneSpec) {
+  ModelState(
+      SpecState unbounded,
+      Spec boundedSpec,
+      boolean isOneSpec,
+      ToLongFunction<SpecState> fingerprints) {
+    this.fingerprints = fingerprints;
     this.unbounded = unbounded;
     this.boundedSpec = boundedSpec;
     this.bounded = isOneSpec ? unbounded : null;
@@ -64,12 +73,12 @@ public final class ModelState {
     return bounded;
   }
 
-  /** Returns the fingerprint under which the model's graph has this state. */
+  /** Returns a hash that is the same for the states that the model's graph merges. */
   public long fingerprint() {
-    if (fingerprint.isEmpty()) {
-      fingerprint = OptionalLong.of(bounded().fingerprint());
+    if (fingerprint == 0) {
+      fingerprint = fingerprints.applyAsLong(bounded());
     }
-    return fingerprint.getAsLong();
+    return fingerprint;
   }
 
   /** Returns whether the state has been reached without leaving the bounds of the model. */
@@ -77,14 +86,18 @@ public final class ModelState {
     return isInside;
   }
 
-  /** Returns whether this very object is the latest observation that has fitted the state. */
+  /** Returns whether an observation is known to repeat the latest one that has fitted the state. */
+  @SuppressWarnings("unchecked") // only recordFitting creates such a reference
   boolean isKnownToFit(Object observation) {
-    return fitting != null && fitting.refersTo(observation);
+    return fitting instanceof WeakReference<?> weak
+        ? ((WeakReference<Object>) weak).refersTo(observation)
+        : observation instanceof ShownState shown && shown.hasContent(fitting);
   }
 
-  /** Remembers an observation, but only while the code's side keeps it, because it can be large. */
+  /** Remembers an observation without keeping its converted values, which can be large. */
   void recordFitting(Object observation) {
-    fitting = new WeakReference<>(observation);
+    Object content = observation instanceof ShownState shown ? shown.content() : null;
+    fitting = content != null ? content : new WeakReference<>(observation);
     isShownExactly = false;
   }
 

@@ -87,9 +87,20 @@ final class PossibleStates {
 
   /** Returns the states after an answer, which are none if the spec cannot explain it. */
   PossibleStates after(Exchange exchange) throws SpecException {
-    List<Candidate> ends = new ArrayList<>();
     List<Candidate> before = closure();
     PossibleStates next = copy(scope);
+    if (before.size() == 1 && !space.hasInternalSteps()) {
+      // Most answers stand for a single step from a single state, and so need no search.
+      Candidate from = before.getFirst();
+      List<Transition> steps = stepsOf(from.state, exchange);
+      if (steps.size() == 1 && !mayStay(from.state, exchange)) {
+        Candidate end = next.follow(from, steps.getFirst(), /* isInternal= */ false).orElse(null);
+        next.wasOwnStep = end != null && context.fits(exchange.observed(), end.state);
+        next.candidates = next.wasOwnStep ? List.of(end) : List.of();
+        return next;
+      }
+    }
+    List<Candidate> ends = new ArrayList<>();
     for (Candidate from : before) {
       for (Transition step : stepsOf(from.state, exchange)) {
         next.follow(from, step, /* isInternal= */ false).ifPresent(ends::add);
@@ -156,8 +167,8 @@ final class PossibleStates {
   }
 
   boolean hasSoundState() {
-    for (Candidate candidate : candidates) {
-      if (candidate.isSound()) {
+    for (int i = 0; i < candidates.size(); i++) {
+      if (candidates.get(i).isSound()) {
         return true;
       }
     }
@@ -231,7 +242,7 @@ final class PossibleStates {
     String violation = from.violation;
     String beyond = from.falseBeyondBounds;
     // Like TLC, check the first state outside the constraints, too.
-    if (violation == null && step.isOfModel) {
+    if (violation == null && step.isOfModel && !step.isSound) {
       violation =
           space
               .violatedBy(from.state, step)

@@ -48,9 +48,7 @@ final class RepresentationErrors {
 
   /** Throws if the variables fit a state only because of a conversion. */
   void rejectLossyMatch(ModelState fitting) throws DriverException {
-    if (!code.shown().isEmpty()) {
-      ConversionCheck.ofVariables(code, context, fitting).requireExactMatch(context.exactMatches());
-    }
+    ConversionCheck.ofVariables(code, context, fitting).requireExactMatch(context.exactMatches());
   }
 
   /** Throws if the results fit a step only because of a conversion. */

@@ -1,6 +1,7 @@
 package dev.lockstep.driver.internal.judge;
 
 import dev.lockstep.paths.internal.BoundedModel;
+import dev.lockstep.paths.internal.StateGraph;
 import dev.lockstep.search.internal.HiddenFilter;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * The states and steps of a model, which are computed on demand and cached. The steps include those
@@ -25,11 +27,20 @@ import java.util.Set;
  */
 public final class StateSpace {
 
+  /**
+   * The answers of a small cache die young, which costs the garbage collector nothing. The cache
+   * grows only after it has forgotten each state of the graph this often, on average.
+   */
+  private static final int REPETITIONS_BEFORE_GROWTH = 4;
+
+  private static final int MAX_CACHED_AFTER_GROWTH = 100_000;
+
   private final Spec bounded;
   private final Spec unbounded;
   private final boolean isOneSpec;
+  private final boolean hasView;
+  private final ToLongFunction<SpecState> fingerprints;
   private final boolean keepsToBounds;
-  private final int maxCached;
   private final HiddenFilter internal;
   private final RequirementCheck check;
   private final StepAliases aliases;
@@ -37,13 +48,18 @@ public final class StateSpace {
   private final Map<ModelState, ModelState> known = new HashMap<>();
   private final List<ModelState> cached = new ArrayList<>();
   private final List<ModelState> starts = new ArrayList<>();
+  private final Map<ActionCall, ActionCall> sharedCalls = new HashMap<>();
   private boolean expectsAllCalls;
+  private int maxCached;
+
+  /** The number of states that may still be forgotten before the cache grows. */
+  private long untilGrowth = Long.MAX_VALUE;
 
   /**
    * Creates the space.
    *
    * @param keepsToBounds whether the code may refuse the steps that leave the bounds
-   * @param maxCached the number of states whose answers are kept
+   * @param maxCached the number of states whose answers are kept at first
    * @param graph the graph that is covered, so that most calls will be made in each of its states
    */
   StateSpace(
@@ -57,6 +73,8 @@ public final class StateSpace {
     this.bounded = model.spec();
     this.unbounded = model.unbounded();
     this.isOneSpec = bounded.equals(unbounded);
+    this.hasView = bounded.reduction().view();
+    this.fingerprints = StateGraph.fingerprintsOf(bounded);
     this.internal = new HiddenFilter(internal);
     this.check = check;
     this.keepsToBounds = keepsToBounds;
@@ -64,6 +82,10 @@ public final class StateSpace {
     this.graph = graph;
     this.expectsAllCalls = graph.isPresent();
     this.aliases = new StepAliases(model);
+    if (graph.isPresent()) {
+      untilGrowth = (long) REPETITIONS_BEFORE_GROWTH * graph.get().graph().states();
+      graph.get().graph().calls().forEach(call -> sharedCalls.put(call, call));
+    }
     for (SpecState state : bounded.initialStates()) {
       if (bounded.withinConstraints(state)) {
         starts.add(inside(state));
@@ -106,6 +128,10 @@ public final class StateSpace {
 
   boolean keepsToBounds() {
     return keepsToBounds;
+  }
+
+  boolean hasView() {
+    return hasView;
   }
 
   StepAliases aliases() {
@@ -219,9 +245,7 @@ public final class StateSpace {
   /** Returns whether a step changes nothing, or only what the model's {@code VIEW} hides. */
   boolean stutters(ModelState source, Transition step) throws SpecException {
     return step.reached.equals(source.unbounded)
-        || (keepsToBounds
-            && bounded.reduction().view()
-            && target(source, step).fingerprint() == source.fingerprint());
+        || (keepsToBounds && hasView && target(source, step).fingerprint() == source.fingerprint());
   }
 
   /** Returns the condition of the configuration that a step or its target violates, if any. */
@@ -230,7 +254,12 @@ public final class StateSpace {
       return Optional.empty();
     }
     ModelState target = target(source, step);
-    Optional<String> found = target.isSound ? Optional.empty() : check.violatedIn(target.bounded());
+    Optional<String> found =
+        target.isSound
+            ? Optional.empty()
+            : graph.isPresent()
+                ? graph.get().violatedIn(target, check)
+                : check.violatedIn(target.bounded());
     target.isSound = found.isEmpty();
     found = found.or(() -> check.violatedBetween(source.bounded(), target.bounded()));
     step.isSound = found.isEmpty();
@@ -294,7 +323,8 @@ public final class StateSpace {
               : ofModel.isEmpty()
                   ? null
                   : ofModel.remove(identity(step, state.unbounded, unbounded));
-      steps.add(new Transition(step.action(), step.target(), same == null ? null : same.target()));
+      ActionCall call = sharedCalls.getOrDefault(step.action(), step.action());
+      steps.add(new Transition(call, step.target(), same == null ? null : same.target()));
     }
     // The module with the bounds may also add steps.
     for (SpecStep step : ofModel.values()) {
@@ -331,7 +361,7 @@ public final class StateSpace {
   }
 
   private ModelState intern(SpecState state) {
-    ModelState created = new ModelState(state, bounded, isOneSpec);
+    ModelState created = new ModelState(state, bounded, isOneSpec, fingerprints);
     return known.computeIfAbsent(created, same -> created);
   }
 
@@ -341,6 +371,8 @@ public final class StateSpace {
       return;
     }
     if (cached.size() >= maxCached) {
+      untilGrowth -= cached.size();
+      maxCached = untilGrowth < 0 ? MAX_CACHED_AFTER_GROWTH : maxCached;
       cached.forEach(ModelState::forgetAnswers);
       cached.clear();
       known.clear();

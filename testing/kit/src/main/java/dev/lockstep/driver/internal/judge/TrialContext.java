@@ -13,6 +13,7 @@ import dev.lockstep.driver.internal.binding.UntoldChoices;
 import dev.lockstep.driver.internal.code.CodeFailure;
 import dev.lockstep.driver.internal.code.CodeUnderTest;
 import dev.lockstep.driver.internal.code.CodeUnderTest.Answer;
+import dev.lockstep.driver.internal.code.ShownState;
 import dev.lockstep.driver.internal.contract.DriverException;
 import dev.lockstep.driver.internal.contract.Freedom;
 import dev.lockstep.driver.internal.summary.DriveSummary;
@@ -53,6 +54,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrialContext {
 
+  /** The first size of the cache for paths, most of which stay among a few states at a time. */
+  private static final int MAX_CACHED_PATH_STATES = 4_000;
+
+  /** Internal steps can lead through many states after every call. */
   private static final int MAX_CACHED_GRAPH_STATES = 50_000;
 
   /** The states of a walk can be large, and are seldom met again. */
@@ -153,17 +158,16 @@ public final class TrialContext {
                 .collect(Collectors.toSet()));
     this.endings = new Endings(model.spec(), declared);
     this.requirements = new RequirementCheck(model);
-    boolean isExact =
-        unsupported.isEmpty()
-            && !model.spec().reduction().view()
-            && model.spec().reduction().permutations().isEmpty();
+    boolean isExact = unsupported.isEmpty() && !StateGraph.mergesStates(model.spec());
     this.space =
         new StateSpace(
             model,
             declared.internal(),
             requirements,
             keepsToBounds,
-            graph.isPresent() ? MAX_CACHED_GRAPH_STATES : MAX_CACHED_WALK_STATES,
+            graph.isEmpty()
+                ? MAX_CACHED_WALK_STATES
+                : declared.isEmpty() ? MAX_CACHED_PATH_STATES : MAX_CACHED_GRAPH_STATES,
             graph.map(explored -> new ExploredGraph(explored, isExact)));
     this.untoldStarts = rules.isToldStart() ? List.of() : space.allStarts();
     this.universe = new LinkedHashSet<>(calls);
@@ -482,7 +486,8 @@ public final class TrialContext {
   /** Returns whether an answer has nothing to resolve or to record, as nearly all answers do. */
   @SuppressWarnings("ReferenceEquality") // comparing would cost more than the loop
   private boolean hasOnlyKnownVariables(Answer answer) {
-    if (answer.state() == lastResolved) {
+    Object places = answer.state() instanceof ShownState shown ? shown.places() : answer.state();
+    if (places == lastResolved) {
       return true;
     }
     for (Place place : answer.state().keySet()) {
@@ -490,7 +495,7 @@ public final class TrialContext {
         return false;
       }
     }
-    lastResolved = answer.state();
+    lastResolved = places;
     return true;
   }
 

@@ -62,6 +62,7 @@ public final class TrialWalk {
   private final List<Exchange> exchanges = new ArrayList<>();
   private SortedMap<Place, LoggedValue> firstObserved = new TreeMap<>();
   private @Nullable PossibleStates possible;
+  private List<ModelState> states = List.of();
   private FindingWriter findings;
   private boolean leftOpen;
   private boolean refused;
@@ -97,7 +98,7 @@ public final class TrialWalk {
 
   /** Returns the states that fit the last observation, which are none before the start. */
   public List<ModelState> states() {
-    return possible == null ? List.of() : statesOf(possible.candidates());
+    return states;
   }
 
   /** Returns the states in which the code may be when it carries out the next call. */
@@ -216,6 +217,7 @@ public final class TrialWalk {
       first = rest.states();
     }
     possible = first;
+    states = statesOf(first.candidates());
     if (!first.hasSoundState()) {
       context.requireDefinedValues();
       PossibleStates wide = first.isComplete() ? first : atStart(context.widestScope());
@@ -313,6 +315,7 @@ public final class TrialWalk {
     }
     StepOutcome outcome = classify(exchange, next);
     possible = next;
+    states = statesOf(next.candidates());
     recordLosses(exchange, next);
     exchanges.add(exchange);
     findings.add(exchange.call(), !exchange.isAccepted(), next.candidates());
@@ -456,8 +459,7 @@ public final class TrialWalk {
   /** Returns what an answer that the spec explains amounts to, and counts it for the warnings. */
   private StepOutcome classify(Exchange exchange, PossibleStates next) throws SpecException {
     ActionCall call = exchange.call();
-    boolean isIdle =
-        context.reads().looksLikeRead(call) && context.model().spec().reduction().view();
+    boolean isIdle = space.hasView() && context.reads().looksLikeRead(call);
     if (isIdle && changesVariable(call)) {
       context.reads().recordHiddenWrite(call);
       isIdle = false;
@@ -512,6 +514,10 @@ public final class TrialWalk {
       representation.rejectLossyMatch(state);
       boolean isWhole = context.omissions().recordAnswer(call, answer.state(), space.values(state));
       state.isShownExactly = isKnown && isWhole;
+      if (state.isShownExactly) {
+        // No later visit needs the values, unless the code shows others.
+        state.values = null;
+      }
     }
     recordDoubts(after);
   }

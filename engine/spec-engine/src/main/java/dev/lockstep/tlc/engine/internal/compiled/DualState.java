@@ -159,7 +159,7 @@ public final class DualState implements SpecState, KeyedState, InterpretedState.
     return known == null ? toInterpreted().fingerprint() : states.fingerprint(known, hash());
   }
 
-  /** Returns a 64-bit hash of all values, ignoring view and symmetry. */
+  @Override
   public long hash() {
     long known = hash;
     if (known == 0) {
