@@ -17,11 +17,11 @@ class LargeDriveTest {
     final Map<String, Integer> at = new HashMap<>(Map.of("x", 0, "y", 0));
 
     boolean up(String axis) {
-      return at.get(axis) < 69 && at.merge(axis, 1, Integer::sum) > 0;
+      return at.getOrDefault(axis, 0) < 69 && at.merge(axis, 1, Integer::sum) > 0;
     }
 
     boolean down(String axis) {
-      return at.get(axis) > 0 && at.merge(axis, -1, Integer::sum) >= 0;
+      return at.getOrDefault(axis, 0) > 0 && at.merge(axis, -1, Integer::sum) >= 0;
     }
   }
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * with the same state. The judge recognises them by their {@link #content}, so the map is built
  * only when it is read. It must not be changed. This class is not thread-safe.
  */
+@SuppressWarnings("JdkObsolete") // the judge takes any observation as a SortedMap
 public final class ShownState extends AbstractMap<Place, LoggedValue>
     implements SortedMap<Place, LoggedValue> {
 
