@@ -40,7 +40,7 @@ public interface CodeUnderTest extends AutoCloseable {
   /**
    * The response of an implementation: the result of the step, and the observed state after it.
    *
-   * @param state a map that nobody changes. An unchanged observation is usually the same object
+   * @param state a map that nobody changes
    */
   record Answer(Reply reply, SortedMap<Place, LoggedValue> state) {}
 
@@ -117,6 +117,11 @@ public interface CodeUnderTest extends AutoCloseable {
 
   /** Returns the values of the latest answer in more detail, if the code is in this JVM. */
   Map<Place, ShownValue> shown();
+
+  /** Returns the {@link ShownState} of an observation if it is known, or else the observation. */
+  default Object identify(SortedMap<Place, LoggedValue> observed) {
+    return observed;
+  }
 
   /** Ends a path on which the code has followed the spec. A failure belongs to that path. */
   void endPath() throws DriverException, CodeFailure;
