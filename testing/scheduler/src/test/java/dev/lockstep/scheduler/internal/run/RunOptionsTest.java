@@ -30,6 +30,7 @@ class RunOptionsTest {
             .withEpochMillis(12_000)
             .withMaxNanos(13)
             .withMaxSteps(14)
+            .withMaxRealMillis(16)
             .withSwitches(new long[] {15})
             .withTurns(new long[0])
             .withStaleReads();
