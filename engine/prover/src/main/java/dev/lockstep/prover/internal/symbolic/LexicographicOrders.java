@@ -6,15 +6,17 @@ import static dev.lockstep.prover.internal.smt.Logic.and;
 import static dev.lockstep.prover.internal.smt.Logic.eq;
 import static dev.lockstep.prover.internal.smt.Logic.not;
 import static dev.lockstep.prover.internal.smt.Logic.or;
+import static dev.lockstep.prover.internal.smt.Logic.truth;
 
 import dev.lockstep.prover.internal.smt.Expr;
 import dev.lockstep.prover.internal.smt.Expr.Op;
 import dev.lockstep.prover.internal.smt.Quantifiers;
+import dev.lockstep.prover.internal.smt.Sort;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -30,18 +32,21 @@ final class LexicographicOrders {
   /** Returns whether a relation has that form for all elements of the set. */
   static boolean isLexicographic(
       EvaluationScope scope, SetValue set, BiFunction<SymbolicValue, SymbolicValue, Expr> above) {
-    Optional<ShapeEncoding> encoding =
-        scope.unchecked(() -> ShapeEncoding.of(scope, ShapeInference.ofElements(scope, set)));
-    if (encoding.isEmpty() || scope.unchecked(() -> hasUndefinedPart(scope, set))) {
+    Shape shape = scope.unchecked(() -> ShapeInference.ofElements(scope, set));
+    Function<SymbolicValue, Expr> isWhole = e -> truth(hasAllParts(ShapeInference.of(scope, e)));
+    if (!hasAllParts(shape) || !scope.unchecked(() -> set.forall(isWhole)).isTrue()) {
       return false;
     }
-    List<Expr> x = Expr.variables(encoding.get().sorts());
-    List<Expr> y = Expr.variables(encoding.get().sorts());
+    List<Expr> x = new ArrayList<>();
+    List<Expr> y = new ArrayList<>();
+    List<Expr> reads = new ArrayList<>();
+    SymbolicValue a = anyValue(scope, shape, x, reads);
+    SymbolicValue b = anyValue(scope, shape, y, reads);
     Expr relation =
-        scope.within(
-            Stream.concat(x.stream(), y.stream()).toList(),
-            TRUE,
-            () -> above.apply(encoding.get().decode(x), encoding.get().decode(y)));
+        scope.within(Stream.concat(x.stream(), y.stream()).toList(), TRUE, () -> above.apply(a, b));
+    if (!reads.isEmpty()) {
+      return false; // The length of a sequence is always defined, but an item may not be.
+    }
     List<Sides> comparisons = new ArrayList<>();
     for (Expr term : relation.subterms()) {
       if (term.op() == Op.AT_MOST
@@ -55,14 +60,31 @@ final class LexicographicOrders {
         .anyMatch(first -> comparisons.stream().anyMatch(tie -> isOrder(relation, first, tie)));
   }
 
-  /**
-   * Returns whether an element, or a part of one, is undefined. An undefined value does not equal
-   * itself, so no tie would be broken for it.
-   */
-  private static boolean hasUndefinedPart(EvaluationScope scope, SetValue set) {
-    List<Shape> shapes = new ArrayList<>();
-    set.forEach(element -> shapes.add(ShapeInference.of(scope, element)));
-    return shapes.stream().anyMatch(shape -> ShapeEncoding.of(scope, shape).isEmpty());
+  /** Returns whether no part is undefined. Such a part would not equal itself, and so not tie. */
+  private static boolean hasAllParts(Shape shape) {
+    return shape instanceof Shape.ScalarOf
+        || shape instanceof Shape.SequenceOf
+        || (ShapeEncoding.hasFixedParts(shape)
+            && ShapeInference.parts(shape).stream().allMatch(LexicographicOrders::hasAllParts));
+  }
+
+  /** Returns a value made of new variables. Its sequences only record which items are read. */
+  private static SymbolicValue anyValue(
+      EvaluationScope scope, Shape shape, List<Expr> variables, List<Expr> reads) {
+    if (shape instanceof Shape.ScalarOf scalar) {
+      variables.add(Expr.variable(scalar.sort()));
+      return new SymbolicValue.Scalar(variables.getLast(), scalar.opaque());
+    }
+    if (shape instanceof Shape.SequenceOf) {
+      variables.add(Expr.variable(Sort.INT));
+      return new SymbolicValue.Sequence(
+          variables.getLast(),
+          index -> {
+            reads.add(index);
+            return SymbolicValue.Undefined.UNDEFINED;
+          });
+    }
+    return ShapeEncoding.ofParts(scope, shape, part -> anyValue(scope, part, variables, reads));
   }
 
   private static boolean areAlike(Expr a, List<Expr> x, Expr b, List<Expr> y) {

@@ -49,11 +49,13 @@ record ShapeEncoding(EvaluationScope scope, Shape shape, List<Sort> sorts) {
     if (shape instanceof ScalarOf scalar) {
       return sorts.add(scalar.sort());
     }
-    boolean fixed =
-        shape instanceof TupleOf
-            || (shape instanceof RecordOf record
-                && record.required().size() == record.fields().size());
-    return fixed && ShapeInference.parts(shape).stream().allMatch(part -> addSorts(part, sorts));
+    return hasFixedParts(shape)
+        && ShapeInference.parts(shape).stream().allMatch(part -> addSorts(part, sorts));
+  }
+
+  static boolean hasFixedParts(Shape shape) {
+    return shape instanceof TupleOf
+        || (shape instanceof RecordOf record && record.required().size() == record.fields().size());
   }
 
   SymbolicValue decode(List<Expr> terms) {
@@ -64,9 +66,13 @@ record ShapeEncoding(EvaluationScope scope, Shape shape, List<Sort> sorts) {
     if (part instanceof ScalarOf scalar) {
       return new Scalar(terms.remove(), scalar.opaque());
     }
-    List<SymbolicValue> values =
-        ShapeInference.parts(part).stream().map(inner -> decode(inner, terms)).toList();
-    return part instanceof RecordOf record
+    return ofParts(scope, part, inner -> decode(inner, terms));
+  }
+
+  static SymbolicValue ofParts(
+      EvaluationScope scope, Shape shape, Function<Shape, SymbolicValue> part) {
+    List<SymbolicValue> values = ShapeInference.parts(shape).stream().map(part).toList();
+    return shape instanceof RecordOf record
         ? SymbolicFunctions.record(List.copyOf(record.fields().keySet()), values)
         : SymbolicSequences.of(scope, values);
   }
