@@ -63,7 +63,8 @@ public final class CatalogProofs {
           "write-ahead-log",
           "write-ahead-log-checkpoint",
           "chain-replication",
-          "global-snapshot");
+          "global-snapshot",
+          "viewstamped-replication");
 
   private CatalogProofs() {}
 
