@@ -323,12 +323,14 @@ class ProcessTest {
     Path module =
         Files.writeString(
             folder.resolve("Step.tla"),
-            "---- MODULE Step ----\n"
-                + "VARIABLE x\n"
-                + "Init == x = 0\n"
-                + "Next == x' = 1\n"
-                + "Zero == x = 0\n"
-                + "====");
+            """
+            ---- MODULE Step ----
+            VARIABLE x
+            Init == x = 0
+            Next == x' = 1
+            Zero == x = 0
+            ====
+            """);
     Files.writeString(folder.resolve("Step.cfg"), "INIT Init NEXT Next INVARIANT Zero");
     Path page = folder.resolve("page.html");
     Path xml = folder.resolve("junit.xml");

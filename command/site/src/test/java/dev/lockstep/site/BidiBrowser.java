@@ -195,12 +195,13 @@ final class BidiBrowser implements AutoCloseable {
 
   /** Waits until a JavaScript expression is true. It may fail while a page is being replaced. */
   void await(String condition) {
-    String slowly = "Boolean(%s) || new Promise((done) => setTimeout(done, 50))";
     assertThatCode(
             () ->
                 Waiting.until(
                     () ->
-                        evaluation(slowly.formatted(condition))
+                        evaluation(
+                                "Boolean(%s) || new Promise((done) => setTimeout(done, 50))"
+                                    .formatted(condition))
                             .at("/result/result/value")
                             .asBoolean()))
         .as("waiting for %s", condition)
