@@ -170,7 +170,7 @@ UnfrozenIsOwned ==
 
 UnfrozenIsOwnedUses == <<SourceIsOwner, ReadyMeansFrozen, NewsIsTrue>>
 
-LEMMA UnfrozenIsOwned /\ NoHole => OnlyOwnerServes
+LEMMA UnfrozenIsOwned /\ NoHole /\ RangesShowOwner => OnlyOwnerServes
 
 THEOREM Spec /\ History =>
   [](/\ OneMove /\ TablesAreIssued /\ OnlySourceFreezes /\ CopiedIsFrozen
