@@ -60,7 +60,13 @@ class NativeWritesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"mapping, true", "thread, true", "java mapping, false"})
+  @CsvSource({
+    "mapping, true",
+    "ended mapping, true",
+    "thread, true",
+    "mapping to read, false",
+    "java mapping, false"
+  })
   void writes_through_native_mappings_and_threads_are_found(String way, boolean isRefused)
       throws Exception {
     Path data = Files.writeString(real.resolve("data"), "-");
@@ -85,21 +91,28 @@ class NativeWritesTest {
   @SuppressWarnings("restricted") // The test is about native code.
   private static int writeIndirectly(String way, String file) throws Throwable {
     Arena arena = Arena.global();
-    int readAndWrite = 2;
-    int fd = call("open", List.of(ADDRESS, JAVA_INT), arena.allocateFrom(file), readAndWrite);
+    boolean onlyReads = way.equals("mapping to read");
+    // The numbers 0 and 2 are O_RDONLY and O_RDWR.
+    int fd = call("open", List.of(ADDRESS, JAVA_INT), arena.allocateFrom(file), onlyReads ? 0 : 2);
     Linker linker = Linker.nativeLinker();
     switch (way) {
-      case "mapping" -> {
+      case "mapping", "ended mapping", "mapping to read" -> {
         var type =
             FunctionDescriptor.of(
                 ADDRESS, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG);
-        // The numbers 3 and 1 are PROT_READ | PROT_WRITE and MAP_SHARED.
+        // The protections 1 and 3 allow reading, and also writing. The flag 1 is MAP_SHARED.
         var page =
             (MemorySegment)
                 linker
                     .downcallHandle(linker.defaultLookup().findOrThrow("mmap"), type)
-                    .invokeWithArguments(0L, 1L, 3, 1, fd, 0L);
-        page.reinterpret(1).fill((byte) 'x');
+                    .invokeWithArguments(0L, 1L, onlyReads ? 1 : 3, 1, fd, 0L);
+        if (!onlyReads) {
+          page.reinterpret(1).fill((byte) 'x');
+        }
+        if (way.equals("ended mapping")) {
+          call("munmap", List.of(ADDRESS, JAVA_LONG), page, 1L);
+          call("close", List.of(JAVA_INT), fd);
+        }
       }
       case "thread" -> {
         // A new thread runs fclose, which writes the buffer that this thread has filled.

@@ -40,8 +40,8 @@ public final class Disk {
 
   private static final String NATIVE_WRITES =
       "The power fails after native code has written or mapped files of the real machine, where the"
-          + " simulation cannot lose anything. Use a store that is written in Java, or leave power"
-          + " failures out with without(\"power\").";
+          + " simulation cannot lose anything, or Linux does not tell whether it has. Use a store"
+          + " that is written in Java, or leave power failures out with without(\"power\").";
 
   static int uncollectedMappings;
 

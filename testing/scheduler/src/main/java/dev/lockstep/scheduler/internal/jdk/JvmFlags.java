@@ -31,6 +31,8 @@ public final class JvmFlags {
       List.of(
           // An object that is hashed where no hook runs, as at the JVM's start, always gets 1.
           "-XX:hashCode=2",
+          // FileMappings calls functions of C.
+          "--enable-native-access=ALL-UNNAMED",
           // The simulated network has only IPv4, and of the selectors only the one that calls poll.
           "-Djava.net.preferIPv4Stack=true",
           "-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.PollSelectorProvider");

@@ -1,16 +1,11 @@
 package dev.lockstep.scheduler.internal.runtime;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.lockstep.scheduler.internal.jdk.JvmFlags;
-import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * code makes such calls only between {@link Hooks#leave} and {@link Hooks#reenter}. If the count of
  * the carrier grows at any other time, then native code of the mounted thread has written.
  *
- * <p>The writes of other real threads, and the files that are mapped for writing, are looked up
- * afterwards. Nothing tells whose they are, so they count against every host of the run.
+ * <p>The writes of other real threads, and the {@link FileMappings}, are looked up afterwards.
+ * Nothing tells whose they are, so they count against every host of the run.
  */
 @SuppressWarnings("ReferenceEquality") // Each host has one instance.
 public final class NativeWrites {
@@ -33,12 +28,14 @@ public final class NativeWrites {
   /** The host that answers for the bytes since {@link #seenBytes}. */
   private static @Nullable NativeWrites running;
 
-  private static boolean isObserving;
+  /** This is null until the hosts are observed. */
+  private static @Nullable FileMappings mappings;
+
   private static long seenBytes;
   private static boolean isReading;
 
-  /** The {@link #sharedTraces} that the run has not caused. */
-  private static Set<String> earlierTraces = Set.of();
+  /** The part of {@link #sharedCount} that the run has not caused. */
+  private static long earlierCount;
 
   private boolean isFound;
 
@@ -52,8 +49,13 @@ public final class NativeWrites {
    * for the JVM's life, because a class that all runs share loads its native code only once.
    */
   public static void observe() {
-    if (!isObserving) {
-      isObserving = true;
+    if (mappings == null) {
+      Hooks.leave();
+      try {
+        mappings = new FileMappings();
+      } finally {
+        Hooks.reenter();
+      }
       beginRun();
     }
     SimulatedThread self = Hooks.caller();
@@ -64,37 +66,30 @@ public final class NativeWrites {
 
   /** Disregards all that native code has done so far. */
   public static void beginRun() {
-    earlierTraces = sharedTraces();
+    earlierCount = sharedCount();
   }
 
   /** Returns whether native code has written, or Linux does not tell. */
   public boolean isFound() {
     switchTo(null);
     switchTo(Hooks.self());
-    return isFound || !earlierTraces.containsAll(sharedTraces());
+    return isFound || sharedCount() != earlierCount || earlierCount < 0;
   }
 
-  /** Returns the other threads' count, and the writable mappings of real files that still exist. */
-  private static Set<String> sharedTraces() {
-    Set<String> traces = new HashSet<>();
+  /** Returns the other threads' bytes plus the mappings, or -1 if Linux does not tell. */
+  private static long sharedCount() {
+    if (mappings == null) {
+      return 0;
+    }
     Hooks.leave();
     try {
-      if (isObserving) {
-        String disks = new File(System.getProperty(JvmFlags.HOSTS_FOLDER, "")).getCanonicalPath();
-        for (String line : Files.readAllLines(Path.of("/proc/self/maps"), ISO_8859_1)) {
-          if (line.contains(" rw-s ") && !line.endsWith(" (deleted)") && !line.contains(disks)) {
-            traces.add(line);
-          }
-        }
-        long all = count(Files.readString(Path.of("/proc/self/io"), US_ASCII));
-        traces.add(Long.toString(all - writtenBytes()));
-      }
+      long all = count(Files.readString(Path.of("/proc/self/io"), US_ASCII));
+      return mappings.count() < 0 ? -1 : all - writtenBytes() + mappings.count();
     } catch (IOException e) {
-      // The count of the carrier is missing too, which makes each host suspect.
+      return -1;
     } finally {
       Hooks.reenter();
     }
-    return traces;
   }
 
   private static long count(String text) {
@@ -106,7 +101,7 @@ public final class NativeWrites {
   static void switchTo(@Nullable SimulatedThread thread) {
     NativeWrites host =
         thread == null || thread.realSections > 0 ? null : thread.group.nativeWrites;
-    NativeWrites next = isObserving && host != null && !host.isFound ? host : null;
+    NativeWrites next = mappings != null && host != null && !host.isFound ? host : null;
     NativeWrites previous = running;
     if (next != previous && !isReading) {
       running = next;
