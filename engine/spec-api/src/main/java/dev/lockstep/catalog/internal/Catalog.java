@@ -85,6 +85,27 @@ public final class Catalog {
     return folders.isEmpty() ? classPathCatalog() : of(folders);
   }
 
+  /**
+   * Returns whether {@link #load()} would find a protocol with exactly this name. This is much
+   * faster, because it parses no file.
+   */
+  public static boolean isProtocol(String name) {
+    List<Path> folders = SpecFolders.parseFolders(System.getProperty(SpecFolders.PROPERTY, ""));
+    ClassLoader resources =
+        folders.isEmpty() ? Catalog.class.getClassLoader() : SpecFolders.of(folders);
+    try {
+      for (URL root : Collections.list(resources.getResources(ROOT))) {
+        if (read(root, FILE, 3).keySet().stream()
+            .anyMatch(file -> file.substring(file.indexOf('/') + 1).equals(name + "/" + FILE))) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException("the specs on the class path cannot be read", e);
+    }
+  }
+
   private static synchronized Catalog classPathCatalog() {
     if (classPathCatalog == null) {
       classPathCatalog = load(Catalog.class.getClassLoader());

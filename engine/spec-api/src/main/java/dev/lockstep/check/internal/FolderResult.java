@@ -125,7 +125,8 @@ public record FolderResult(List<Outcome> outcomes, List<Path> slow) implements R
           "slow, and checked only with --nightly: "
               + slow.stream().map(Path::toString).collect(Collectors.joining(", ")));
     }
-    output.line(style.verdict(assessment().verdict()) + ": " + total() + assessment().reasonTag());
+    String tag = hasError() ? "" : assessment().reasonTag();
+    output.line(style.verdict(assessment().verdict()) + ": " + total() + tag);
   }
 
   private static void printDetails(Outcome outcome, TextOutput output) {

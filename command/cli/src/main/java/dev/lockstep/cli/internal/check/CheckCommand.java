@@ -335,7 +335,7 @@ public final class CheckCommand implements Callable<Integer> {
   private Optional<Path> folder() {
     return protocol
         .filter(name -> new File(name).isDirectory())
-        .filter(name -> Catalog.load().protocols().stream().noneMatch(p -> p.name().equals(name)))
+        .filter(name -> !Catalog.isProtocol(name))
         .map(Path::of);
   }
 

@@ -15,6 +15,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -31,14 +32,18 @@ import java.util.stream.Stream;
 record ConfigurationFile(
     Path file, Path module, List<Path> rivals, Optional<String> violates, boolean isSlow) {
 
+  private static final String NAME_THE_MODULE =
+      "Name the module in a comment, as in `\\* lockstep: module %s`.";
+
   /** This also matches near misses, because a comment that is ignored could hide a failure. */
   private static final Pattern COMMENT =
       Pattern.compile(
-          "(?i)\\blockstep(?:\\s*:|(?=\\s+(?:violates|module|slow)\\b))(.*?)(?:\\*\\).*)?$");
+          "(?iU)(?:(?:^|[*#])\\s*lockstep\\s*:|\\blockstep[\\s-]+(?=(?:violates|module|slow)\\b))"
+              + "\\s*(.*?)\\s*(?:(?:\\*\\)|\\\\\\*).*)?$");
 
   /** Other programs have {@code .cfg} files too. Without these words, TLC has nothing to check. */
   private static final Pattern KEYWORD =
-      Pattern.compile("\\b(SPECIFICATION|INIT|CONSTANTS?)\\b|\\\\\\*");
+      Pattern.compile("\\b(SPECIFICATION|INIT|CONSTANTS?|INVARIANTS?|PROPERT(Y|IES))\\b");
 
   /**
    * Returns the configurations in a folder and in its visible subfolders, sorted by their paths.
@@ -53,14 +58,14 @@ record ConfigurationFile(
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-              return inner.equals(folder) || !nameOf(inner).startsWith(".")
+              return inner.equals(folder) || isVisible(inner)
                   ? FileVisitResult.CONTINUE
                   : FileVisitResult.SKIP_SUBTREE;
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-              if (nameOf(file).endsWith(".cfg") && isForTlc(file)) {
+              if (isVisible(file) && endsWith(file, ".cfg") && isForTlc(file)) {
                 found.add(folder.toString().equals(".") ? file.normalize() : file);
               }
               return FileVisitResult.CONTINUE;
@@ -79,10 +84,16 @@ record ConfigurationFile(
     return found.stream().sorted().toList();
   }
 
+  /** Beside a module, even a file without keywords counts, because they may be misspelt. */
   private static boolean isForTlc(Path file) {
     try {
-      return Files.exists(file.resolveSibling(baseOf(file) + ".tla"))
-          || KEYWORD.matcher(SpecSource.text(file)).find();
+      String text = SpecSource.text(file);
+      List<String> comments =
+          text.lines().map(COMMENT::matcher).filter(Matcher::find).map(m -> m.group(1)).toList();
+      return !comments.contains("ignore")
+          && (!comments.isEmpty()
+              || KEYWORD.matcher(text).find()
+              || !siblings(file, ".tla").isEmpty());
     } catch (IOException e) {
       // The check of this file reports the error.
       return true;
@@ -101,7 +112,7 @@ record ConfigurationFile(
         if (!comment.find()) {
           continue;
         }
-        String[] words = comment.group(1).strip().split("\\s+", 2);
+        String[] words = comment.group(1).split("(?U)\\s+", 2);
         if (words.length == 1 && words[0].equals("slow")) {
           isSlow = true;
         } else if (words.length == 2 && words[0].equals("violates") && violates.isEmpty()) {
@@ -110,7 +121,9 @@ record ConfigurationFile(
           module = Optional.of(file.resolveSibling(words[1].replaceFirst("\\.tla$", "") + ".tla"));
         } else {
           throw InputException.at(file.toString(), i + 1, 0, "this comment is unknown or repeated")
-              .hint("After `lockstep:`, write `violates PROPERTY`, `module NAME` or `slow`.");
+              .hint(
+                  "After `lockstep:`, write `violates PROPERTY`, `module NAME`, `slow` or"
+                      + " `ignore`.");
         }
       }
       Path root = module.isPresent() ? module.get() : moduleOf(file);
@@ -120,7 +133,7 @@ record ConfigurationFile(
       }
       boolean isNamed = module.isPresent() || baseOf(root).equals(baseOf(file));
       return new ConfigurationFile(
-          file, root, isNamed ? List.of() : rivalsOf(root), violates, isSlow);
+          file, root, isNamed ? List.of() : rivalsOf(root, file), violates, isSlow);
     } catch (IOException e) {
       throw InputException.ofFile(file, e);
     }
@@ -134,44 +147,70 @@ record ConfigurationFile(
     return modules.stream()
         .filter(module -> modules.size() == 1 || baseOf(file).startsWith(baseOf(module)))
         .max(Comparator.comparingInt(module -> baseOf(module).length()))
-        .orElseThrow(() -> unknownModule(file, Path.of("My.tla")));
+        .orElseThrow(
+            () ->
+                InputException.in(file, "the module of this configuration is unknown")
+                    .hint(NAME_THE_MODULE.formatted("My.tla")));
   }
 
-  /** Returns the modules beside one that are unrelated to it, and that have no configuration. */
-  private static List<Path> rivalsOf(Path module) throws IOException {
-    List<Path> configs = siblings(module, ".cfg");
+  /**
+   * Returns the other modules that a configuration may be meant for. They are unrelated to the
+   * module that its name suggests. If it is named like {@code Module_small}, they are also unused.
+   */
+  private static List<Path> rivalsOf(Path module, Path file) throws IOException, InputException {
+    List<Path> configs = isNamedAfter(file, module) ? siblings(module, ".cfg") : List.of();
     List<Path> rivals = new ArrayList<>();
     for (Path other : siblings(module, ".tla")) {
-      if (configs.stream().noneMatch(config -> baseOf(config).startsWith(baseOf(other)))
-          && !mentions(module, other)
-          && !mentions(other, module)) {
+      if (!baseOf(other).equals(baseOf(module))
+          && configs.stream().noneMatch(config -> isNamedAfter(config, other))
+          && !imports(module, other)
+          && !imports(other, module)) {
         rivals.add(other);
       }
     }
     return rivals;
   }
 
-  private static boolean mentions(Path module, Path other) throws IOException {
-    return List.of(SpecSource.text(module).split("\\W+", -1)).contains(baseOf(other));
+  private static boolean isNamedAfter(Path config, Path module) {
+    return baseOf(config).matches(Pattern.quote(baseOf(module)) + "([-_.].*)?");
   }
 
-  /** Returns the error for a configuration that has to name its module. */
-  static InputException unknownModule(Path file, Path candidate) {
-    return InputException.in(file, "the module of this configuration is unknown")
-        .hint(
-            "Name it in a comment, as in `\\* lockstep: module %s`.".formatted(nameOf(candidate)));
+  private static boolean imports(Path module, Path other) throws InputException {
+    String name = Pattern.quote(baseOf(other));
+    try {
+      return Pattern.compile("\\b(INSTANCE\\s+|EXTENDS\\s+(\\w+\\s*,\\s*)*)" + name + "\\b")
+          .matcher(SpecSource.text(module))
+          .find();
+    } catch (IOException e) {
+      throw InputException.ofFile(module, e);
+    }
+  }
+
+  /** Returns the error for a configuration that also loads with a rival. */
+  InputException alsoFits(Path rival) {
+    String problem = "this configuration may be meant for %s or for %s";
+    return InputException.in(file, problem.formatted(nameOf(module), nameOf(rival)))
+        .hint(NAME_THE_MODULE.formatted(nameOf(module)));
   }
 
   private static List<Path> siblings(Path file, String extension) throws IOException {
     try (Stream<Path> all = Files.list(file.resolveSibling("."))) {
-      return all.map(ConfigurationFile::nameOf)
-          .filter(name -> name.endsWith(extension))
+      return all.filter(other -> isVisible(other) && endsWith(other, extension))
+          .map(ConfigurationFile::nameOf)
           .sorted()
           .map(file::resolveSibling)
           .toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+  }
+
+  private static boolean isVisible(Path file) {
+    return !nameOf(file).startsWith(".");
+  }
+
+  private static boolean endsWith(Path file, String extension) {
+    return nameOf(file).toLowerCase(Locale.ROOT).endsWith(extension);
   }
 
   private static String nameOf(Path file) {

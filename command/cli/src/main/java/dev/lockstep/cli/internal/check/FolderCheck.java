@@ -108,7 +108,7 @@ final class FolderCheck {
     try {
       for (Path rival : model.rivals()) {
         if (loads(rival, model.file(), request)) {
-          return failed(model.file(), ConfigurationFile.unknownModule(model.file(), rival));
+          return failed(model.file(), model.alsoFits(rival));
         }
       }
       SpecSource source = SpecSource.ofFiles(model.module(), model.file(), searchPath);

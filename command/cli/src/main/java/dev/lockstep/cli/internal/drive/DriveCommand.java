@@ -229,7 +229,7 @@ public final class DriveCommand implements Callable<Integer> {
     }
     int first = input.specOptions.isGiven() ? 0 : 1;
     List<String> command = words.subList(Math.min(first, words.size()), words.size());
-    if (first == 0 && !words.isEmpty() && isProtocol(words.getFirst())) {
+    if (first == 0 && !words.isEmpty() && Catalog.isProtocol(words.getFirst())) {
       throw InputException.of("a PROTOCOL and --spec exclude each other: " + words.getFirst())
           .hint("Leave one of them out; write the command after `--`.");
     }
@@ -272,10 +272,6 @@ public final class DriveCommand implements Callable<Integer> {
     } catch (DriverException e) {
       throw InputException.from(e).hint(e.hint());
     }
-  }
-
-  private static boolean isProtocol(String word) {
-    return Catalog.load().protocols().stream().anyMatch(known -> known.name().equals(word));
   }
 
   private DriveRequest.Builder request() throws InputException, TraceException {

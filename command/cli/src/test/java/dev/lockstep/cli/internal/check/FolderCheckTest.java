@@ -40,10 +40,13 @@ class FolderCheckTest {
   @Test
   void each_configuration_is_checked_with_its_module() throws IOException {
     write("DialWide.tla", DIAL.formatted("DialWide", 7));
-    write("DialWide_low.cfg", "\\* lockstep: violates Low\n" + RUN + "INVARIANT Low");
+    write("DialWide_low.cfg", "\\* lockstep:\u00a0violates Low \\* at 3\n" + RUN + "INVARIANT Low");
     write("more/Other.cfg", "\\* lockstep: module ../DialWide\n" + RUN + "INVARIANT Small");
-    write("DialSlow.cfg", "\\* lockstep: slow\n" + RUN + "INVARIANT Low");
-    write("setup.cfg", "[metadata]\nname = dial\n");
+    write("Dial-slow.cfg", "\\* lockstep: slow\n" + RUN + "INVARIANT Low");
+    write("setup.cfg", "# lockstep: ignore\n[metadata]\nname = dial\n");
+    write("more/setup.cfg", "[metadata]\nname = dial\n");
+    write("._Dial.cfg", "INIT Nothing");
+    write("Dial.cfg", "\\* The dials run in lockstep: one turn each.\n" + RUN + "INVARIANT Small");
     write(".hidden/Dial.cfg", "INIT Nothing");
 
     CommandRun run = CommandRun.of("check", folder.toString(), "--format", "json", "-j", "2");
@@ -59,7 +62,7 @@ class FolderCheckTest {
     assertThat(run.json().get("slow")).hasSize(1);
     CommandRun.of("check", folder.toString(), "--nightly")
         .assertViolated()
-        .contains("DialSlow.cfg: violated: invariant Low", "3 of 4 models as expected");
+        .contains("Dial-slow.cfg: violated: invariant Low", "3 of 4 models as expected");
   }
 
   @Test
@@ -115,6 +118,11 @@ class FolderCheckTest {
     write("renamed/Dial.tla", DIAL.formatted("Dial", 2));
     write("renamed/Wheel.tla", DIAL.formatted("Wheel", 5));
     write("renamed/DialNew.cfg", RUN + "INVARIANT Low");
+    write("DialTypo.CFG", "init Init next Next invariant Low");
+    write("typo/Dial.tla", DIAL.formatted("Dial", 2));
+    write("typo/DialWide.tla", DIAL.formatted("DialWide", 5) + "This is a wider Dial.");
+    write("typo/DialWide.cfg", RUN + "INVARIANT Small");
+    write("typo/DialWdieLow.cfg", RUN + "INVARIANT Low");
     Files.writeString(elsewhere.resolve("Far.tla"), DIAL.formatted("Far", 5));
     Files.writeString(elsewhere.resolve("Far.cfg"), RUN + "INVARIANT Low");
     Files.createSymbolicLink(folder.resolve("linked"), elsewhere);
@@ -125,8 +133,10 @@ class FolderCheckTest {
         .contains(
             "DialBlock.cfg: holds; it must violate Small",
             "linked/Far.cfg: violated",
-            "lockstep: module Wheel.tla",
-            "1 of 4 models as expected, and 1 slow one left out");
+            "DialTypo.CFG:1",
+            "DialNew.cfg: this configuration may be meant for Dial.tla or for Wheel.tla",
+            "DialWdieLow.cfg: this configuration may be meant for Dial.tla or for DialWide.tla",
+            "2 of 7 models as expected, and 1 slow one left out");
     assertThat(xml).content().contains("skipped=\"1\"", "<skipped");
   }
 
