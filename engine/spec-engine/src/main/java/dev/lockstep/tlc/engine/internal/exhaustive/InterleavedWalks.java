@@ -44,11 +44,14 @@ final class InterleavedWalks {
   /** The walks keep all initial states in memory. */
   private static final long MAX_INITIAL_STATES = 100_000;
 
-  /**
-   * The walks get the geometric mean of this time and the search's processor time, which is 0.6 s
-   * of 9 s, and 6 s of 900 s.
-   */
-  private static final Duration TIME_SCALE = Duration.ofMillis(40);
+  /** The walks' share of a search that takes one processor second. */
+  private static final double FIRST_SHARE = 0.07;
+
+  /** With this exponent, the share falls to 4 % of 15 seconds, and to 2 % of ten minutes. */
+  private static final double GROWTH = 0.8;
+
+  /** The queued states may be cheaper than the expanded ones, so only this many count for each. */
+  private static final double MAX_QUEUED_PER_EXPANDED = 3;
 
   /** A shorter turn would mostly be spent on filling the processor's caches. */
   private static final Duration MIN_TURN = Duration.ofMillis(50);
@@ -102,7 +105,7 @@ final class InterleavedWalks {
         || progress.initialGenerated() > MAX_INITIAL_STATES) {
       return;
     }
-    long dueNanos = (long) Math.sqrt((double) TIME_SCALE.toNanos() * searchNanos) - spentNanos;
+    long dueNanos = allowedNanos(progress, searchNanos) - spentNanos;
     if (dueNanos < MIN_TURN.toNanos()) {
       return;
     }
@@ -120,6 +123,16 @@ final class InterleavedWalks {
       isOver = true;
       swarm = null;
     }
+  }
+
+  /**
+   * Returns the walks' share of the time that the search needs at least. It still has to expand its
+   * queue, so a search that grows quickly gives its share earlier.
+   */
+  private static long allowedNanos(SearchProgress progress, long searchNanos) {
+    double expanded = Math.max(1, progress.distinct() - progress.queued());
+    double queued = Math.min(progress.queued() / expanded, MAX_QUEUED_PER_EXPANDED);
+    return (long) (1e9 * FIRST_SHARE * Math.pow(searchNanos / 1e9 * (1 + queued), GROWTH));
   }
 
   /** Walks until this thread has used the given processor time, and returns whether to go on. */
@@ -189,7 +202,7 @@ final class InterleavedWalks {
             + (spec.tool().livenessIsTrue() ? "" : " --safety-only");
     return Optional.of(
         ResultCode.FOUND_BY_WALK.with(
-            "a random walk found this run, so it may not be the shortest. %s repeats the walk, and --no-walks looks for a shortest run"
+            "a random walk found this run, so it may not be the shortest. For this model alone, %s repeats the walk, and --no-walks looks for a shortest run"
                 .formatted(options)));
   }
 
