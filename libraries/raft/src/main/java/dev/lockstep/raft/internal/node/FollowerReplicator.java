@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class FollowerReplicator {
 
-  /** The shortest time between two sends to a follower for which no commit waits. */
-  private static final long BATCH_NANOS = 5_000_000;
+  /** The time without a commit after which the leader no longer relies on the other followers. */
+  private static final long PATIENCE_NANOS = 5_000_000;
+
+  /** How often in an election timeout a follower gets entries even if no commit waits for it. */
+  private static final int SENDS_PER_TIMEOUT = 20;
 
   private final NodeContext context;
   private final Replica replica;
@@ -28,6 +31,11 @@ final class FollowerReplicator {
   private long unreadableIndex;
   private long announcedIndex;
   private long lastSendNanos;
+  private long commitIndex;
+
+  /** The time of the last send or the last commit, whichever was later. */
+  private long lastProgressNanos;
+
   private boolean isWakeUpScheduled;
   private boolean loading;
   private boolean closed;
@@ -37,7 +45,8 @@ final class FollowerReplicator {
     this.context = context;
     this.replica = context.replica();
     this.follower = follower;
-    this.lastSendNanos = context.tasks().nanos() - BATCH_NANOS;
+    this.lastSendNanos = context.tasks().nanos() - PATIENCE_NANOS;
+    this.lastProgressNanos = lastSendNanos;
   }
 
   NodeId follower() {
@@ -109,8 +118,8 @@ final class FollowerReplicator {
   /**
    * Sends what the follower lacks.
    *
-   * @param isUrgent whether the leader is waiting for this follower. If not, a few entries may be
-   *     held back for a moment, so that the follower can save them with one sync
+   * @param isUrgent whether the leader is waiting for this follower. If not, entries may be held
+   *     back, so that the follower can save many with one sync
    */
   void advance(boolean isUrgent) {
     boolean needsSnapshot = isConnected() && position() < replica.snapshotIndex();
@@ -142,15 +151,25 @@ final class FollowerReplicator {
     endSnapshot();
   }
 
-  /** Returns whether the unsent entries are not due yet, and if so, arranges another advance. */
+  /**
+   * Returns whether the unsent entries are not due yet, and if so, arranges another advance. They
+   * wait only as long as the other followers keep the commit index moving.
+   */
   private boolean waitsForMoreEntries() {
-    long remaining = BATCH_NANOS - (context.tasks().nanos() - lastSendNanos);
+    long now = context.tasks().nanos();
+    if (commitIndex != replica.state().commitIndex()) {
+      commitIndex = replica.state().commitIndex();
+      lastProgressNanos = now;
+    }
+    long maxDelay = context.settings().electionTimeoutNanos() / SENDS_PER_TIMEOUT;
+    long remaining =
+        Math.min(PATIENCE_NANOS - (now - lastProgressNanos), maxDelay - (now - lastSendNanos));
     if (probing
         || remaining <= 0
         || sentIndex == replica.lastIndex()
         || sentIndex < announcedIndex
         || replica.payloads().bytes(sentIndex, replica.lastIndex())
-            >= context.limits().frameBytes()) {
+            >= context.limits().windowBytes() / 4) {
       return false;
     }
     if (!isWakeUpScheduled) {
@@ -171,6 +190,7 @@ final class FollowerReplicator {
           replica.payloads().batchEnd(after, replica.lastIndex(), context.limits().frameBytes());
       loading = true;
       lastSendNanos = context.tasks().nanos();
+      lastProgressNanos = lastSendNanos;
       replica.load(
           after,
           last,

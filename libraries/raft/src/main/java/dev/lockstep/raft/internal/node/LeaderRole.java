@@ -129,7 +129,7 @@ final class LeaderRole {
     int needed = voters.size() / 2 + (voters.contains(context.name()) ? 0 : 1);
     for (FollowerReplicator replicator : replicatorsByProgress()) {
       if (voters.contains(replicator.follower())) {
-        replicator.advance(needed > 0);
+        replicator.advance(needed > 0 || changes.isTransferring());
         needed--;
       } else {
         // A learner is promoted only when it has caught up.

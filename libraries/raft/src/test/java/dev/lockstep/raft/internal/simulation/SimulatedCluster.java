@@ -28,6 +28,7 @@ final class SimulatedCluster {
   private final Optional<Path> recording;
   private final NodeLimits limits;
   private final long snapshotAfterBytes;
+  private final long electionTimeoutNanos;
 
   SimulatedCluster(
       SimulationScheduler scheduler,
@@ -36,6 +37,25 @@ final class SimulatedCluster {
       long snapshotAfterBytes,
       PlantedFault fault,
       Optional<Path> recording) {
+    this(
+        scheduler,
+        founders,
+        limits,
+        snapshotAfterBytes,
+        fault,
+        recording,
+        SimulationScheduler.TIMEOUT);
+  }
+
+  SimulatedCluster(
+      SimulationScheduler scheduler,
+      int founders,
+      NodeLimits limits,
+      long snapshotAfterBytes,
+      PlantedFault fault,
+      Optional<Path> recording,
+      long electionTimeoutNanos) {
+    this.electionTimeoutNanos = electionTimeoutNanos;
     this.recording = recording;
     this.scheduler = scheduler;
     this.network = new SimulatedNetwork(scheduler);
@@ -59,7 +79,7 @@ final class SimulatedCluster {
                 new NodeId("n" + hosts.size()),
                 founders,
                 Map.of(),
-                SimulationScheduler.TIMEOUT,
+                electionTimeoutNanos,
                 snapshotAfterBytes,
                 recording,
                 limits));
