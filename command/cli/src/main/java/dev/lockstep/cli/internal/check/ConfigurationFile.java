@@ -1,10 +1,12 @@
 package dev.lockstep.cli.internal.check;
 
+import static dev.lockstep.cli.internal.check.SpecDirectory.isVisible;
+import static dev.lockstep.cli.internal.check.SpecDirectory.nameOf;
+
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -12,15 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A configuration in a user's folder, with its module and with what its comments demand.
@@ -46,10 +48,11 @@ record ConfigurationFile(
       Pattern.compile("\\b(SPECIFICATION|INIT|CONSTANTS?|INVARIANTS?|PROPERT(Y|IES))\\b");
 
   /**
-   * Returns the configurations in a folder and in its visible subfolders, sorted by their paths.
+   * Returns the configurations in a folder and in its visible subfolders, with their directories.
    */
-  static List<Path> findIn(Path folder) throws InputException {
-    List<Path> found = new ArrayList<>();
+  static SortedMap<Path, SpecDirectory> findIn(Path folder) throws InputException {
+    SortedMap<Path, SpecDirectory> found = new TreeMap<>();
+    Map<Path, SpecDirectory> directories = new HashMap<>();
     try {
       Files.walkFileTree(
           folder,
@@ -58,15 +61,24 @@ record ConfigurationFile(
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-              return inner.equals(folder) || isVisible(inner)
+              return inner.equals(folder) || isVisible(inner, "")
                   ? FileVisitResult.CONTINUE
                   : FileVisitResult.SKIP_SUBTREE;
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-              if (isVisible(file) && endsWith(file, ".cfg") && isForTlc(file)) {
-                found.add(folder.toString().equals(".") ? file.normalize() : file);
+            public FileVisitResult visitFile(Path visited, BasicFileAttributes attributes)
+                throws IOException {
+              Path file = folder.toString().equals(".") ? visited.normalize() : visited;
+              if (isVisible(file, ".cfg")) {
+                SpecDirectory directory = directories.get(file.resolveSibling("."));
+                if (directory == null) {
+                  directory = new SpecDirectory(file);
+                  directories.put(file.resolveSibling("."), directory);
+                }
+                if (isForTlc(file, directory)) {
+                  found.put(file, directory);
+                }
               }
               return FileVisitResult.CONTINUE;
             }
@@ -81,19 +93,17 @@ record ConfigurationFile(
     } catch (IOException e) {
       throw InputException.ofFile(folder, e);
     }
-    return found.stream().sorted().toList();
+    return found;
   }
 
   /** Beside a module, even a file without keywords counts, because they may be misspelt. */
-  private static boolean isForTlc(Path file) {
+  private static boolean isForTlc(Path file, SpecDirectory directory) {
     try {
       String text = SpecSource.text(file);
       List<String> comments =
           text.lines().map(COMMENT::matcher).filter(Matcher::find).map(m -> m.group(1)).toList();
       return !comments.contains("ignore")
-          && (!comments.isEmpty()
-              || KEYWORD.matcher(text).find()
-              || !siblings(file, ".tla").isEmpty());
+          && (!comments.isEmpty() || directory.hasModules() || KEYWORD.matcher(text).find());
     } catch (IOException e) {
       // The check of this file reports the error.
       return true;
@@ -101,7 +111,7 @@ record ConfigurationFile(
   }
 
   /** Reads the comments of a configuration, and finds its module. */
-  static ConfigurationFile read(Path file) throws InputException {
+  static ConfigurationFile read(Path file, SpecDirectory directory) throws InputException {
     Optional<Path> module = Optional.empty();
     Optional<String> violates = Optional.empty();
     boolean isSlow = false;
@@ -126,63 +136,21 @@ record ConfigurationFile(
                       + " `ignore`.");
         }
       }
-      Path root = module.isPresent() ? module.get() : moduleOf(file);
+      Path root =
+          module
+              .or(() -> directory.moduleOf(file))
+              .orElseThrow(
+                  () ->
+                      InputException.in(file, "the module of this configuration is unknown")
+                          .hint(NAME_THE_MODULE.formatted("My.tla")));
       if (SpecOptions.isInProtocolFolder(root)) {
         throw InputException.in(file, "this model belongs to a protocol, which has a models.json")
             .hint("Check the protocol by its name.");
       }
-      boolean isNamed = module.isPresent() || baseOf(root).equals(baseOf(file));
-      return new ConfigurationFile(
-          file, root, isNamed ? List.of() : rivalsOf(root, file), violates, isSlow);
+      List<Path> rivals = module.isPresent() ? List.of() : directory.rivalsOf(root, file);
+      return new ConfigurationFile(file, root, rivals, violates, isSlow);
     } catch (IOException e) {
       throw InputException.ofFile(file, e);
-    }
-  }
-
-  /**
-   * Returns the only module beside a file, or else the longest with whose name the file's begins.
-   */
-  private static Path moduleOf(Path file) throws IOException, InputException {
-    List<Path> modules = siblings(file, ".tla");
-    return modules.stream()
-        .filter(module -> modules.size() == 1 || baseOf(file).startsWith(baseOf(module)))
-        .max(Comparator.comparingInt(module -> baseOf(module).length()))
-        .orElseThrow(
-            () ->
-                InputException.in(file, "the module of this configuration is unknown")
-                    .hint(NAME_THE_MODULE.formatted("My.tla")));
-  }
-
-  /**
-   * Returns the other modules that a configuration may be meant for. They are unrelated to the
-   * module that its name suggests. If it is named like {@code Module_small}, they are also unused.
-   */
-  private static List<Path> rivalsOf(Path module, Path file) throws IOException, InputException {
-    List<Path> configs = isNamedAfter(file, module) ? siblings(module, ".cfg") : List.of();
-    List<Path> rivals = new ArrayList<>();
-    for (Path other : siblings(module, ".tla")) {
-      if (!baseOf(other).equals(baseOf(module))
-          && configs.stream().noneMatch(config -> isNamedAfter(config, other))
-          && !imports(module, other)
-          && !imports(other, module)) {
-        rivals.add(other);
-      }
-    }
-    return rivals;
-  }
-
-  private static boolean isNamedAfter(Path config, Path module) {
-    return baseOf(config).matches(Pattern.quote(baseOf(module)) + "([-_.].*)?");
-  }
-
-  private static boolean imports(Path module, Path other) throws InputException {
-    String name = Pattern.quote(baseOf(other));
-    try {
-      return Pattern.compile("\\b(INSTANCE\\s+|EXTENDS\\s+(\\w+\\s*,\\s*)*)" + name + "\\b")
-          .matcher(SpecSource.text(module))
-          .find();
-    } catch (IOException e) {
-      throw InputException.ofFile(module, e);
     }
   }
 
@@ -191,33 +159,5 @@ record ConfigurationFile(
     String problem = "this configuration may be meant for %s or for %s";
     return InputException.in(file, problem.formatted(nameOf(module), nameOf(rival)))
         .hint(NAME_THE_MODULE.formatted(nameOf(module)));
-  }
-
-  private static List<Path> siblings(Path file, String extension) throws IOException {
-    try (Stream<Path> all = Files.list(file.resolveSibling("."))) {
-      return all.filter(other -> isVisible(other) && endsWith(other, extension))
-          .map(ConfigurationFile::nameOf)
-          .sorted()
-          .map(file::resolveSibling)
-          .toList();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-  }
-
-  private static boolean isVisible(Path file) {
-    return !nameOf(file).startsWith(".");
-  }
-
-  private static boolean endsWith(Path file, String extension) {
-    return nameOf(file).toLowerCase(Locale.ROOT).endsWith(extension);
-  }
-
-  private static String nameOf(Path file) {
-    return String.valueOf(file.getFileName());
-  }
-
-  private static String baseOf(Path file) {
-    return nameOf(file).substring(0, nameOf(file).lastIndexOf('.'));
   }
 }

@@ -48,14 +48,15 @@ final class FolderCheck {
     this.searchPath = searchPath;
     this.output = output;
     this.verdicts = verdicts;
-    List<Path> files = ConfigurationFile.findIn(folder);
+    Map<Path, SpecDirectory> files = ConfigurationFile.findIn(folder);
     if (files.isEmpty()) {
       throw InputException.in(folder, "this folder has no configuration of a TLA+ spec")
           .hint("A configuration is a file that ends in .cfg.");
     }
-    for (Path file : files) {
+    for (Map.Entry<Path, SpecDirectory> found : files.entrySet()) {
+      Path file = found.getKey();
       try {
-        ConfigurationFile model = ConfigurationFile.read(file);
+        ConfigurationFile model = ConfigurationFile.read(file, found.getValue());
         if (model.isSlow() && !nightly) {
           slow.add(file);
           verdicts.addSkipped(file.toString(), "slow, and checked only with --nightly");
