@@ -33,7 +33,7 @@ class RandomWalksTest extends SmallModelTestBase {
 
   /** Searches so many states that the walks get several turns. */
   static Conclusion search(SpecSource source) throws Exception {
-    return search(source, 10_000_000);
+    return search(source, 20_000_000);
   }
 
   private static Conclusion search(SpecSource source, long maxStates) throws Exception {

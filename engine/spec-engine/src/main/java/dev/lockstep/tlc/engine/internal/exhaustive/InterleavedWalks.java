@@ -45,13 +45,16 @@ final class InterleavedWalks {
   private static final long MAX_INITIAL_STATES = 100_000;
 
   /** The walks' share of a search that takes one processor second. */
-  private static final double FIRST_SHARE = 0.07;
+  private static final double FIRST_SHARE = 0.09;
 
-  /** With this exponent, the share falls to 4 % of 15 seconds, and to 2 % of ten minutes. */
+  /** With this exponent, the share falls to 5 % of 20 seconds, and to 2.5 % of ten minutes. */
   private static final double GROWTH = 0.8;
 
   /** The queued states may be cheaper than the expanded ones, so only this many count for each. */
   private static final double MAX_QUEUED_PER_EXPANDED = 3;
+
+  /** What the JIT compilers spend on the walks' code. It counts against the walks' share. */
+  private static final Duration COMPILATION = Duration.ofMillis(400);
 
   /** A shorter turn would mostly be spent on filling the processor's caches. */
   private static final Duration MIN_TURN = Duration.ofMillis(50);
@@ -74,7 +77,7 @@ final class InterleavedWalks {
   private @Nullable CompiledSwarm swarm;
   private SearchOutcome.@Nullable Violated found;
   private long behaviours;
-  private long spentNanos;
+  private long spentNanos = COMPILATION.toNanos();
 
   /**
    * Creates the walks for a search without side effects, which the calling thread will run.
