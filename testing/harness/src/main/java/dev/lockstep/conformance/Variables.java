@@ -1,13 +1,14 @@
 package dev.lockstep.conformance;
 
 import dev.lockstep.core.NodeId;
+import dev.lockstep.harness.internal.NodeVariable;
+import dev.lockstep.harness.internal.WorldEncoder;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -56,16 +57,7 @@ public final class Variables<M> {
       Function<S, Object> up,
       Function<Object, Object> down) {
     return variable(
-        name,
-        world -> {
-          Map<NodeId, Object> all = new TreeMap<>();
-          for (NodeId node : world.nodes()) {
-            if (nodes.test(node)) {
-              all.put(node, value(world.status(node), type, up, down));
-            }
-          }
-          return all;
-        });
+        name, new NodeVariable.OfEach<>(nodes, status -> value(status, type, up, down)));
   }
 
   /** Adds a variable that is a function from all nodes to values. The nodes must never crash. */
@@ -86,22 +78,12 @@ public final class Variables<M> {
       Class<S> type,
       Function<S, Object> up,
       Function<Object, Object> down) {
-    return variable(
-        name, new NodeVariable<>(node, world -> value(world.status(node), type, up, down)));
+    return variable(name, new NodeVariable.OfOne<>(node, status -> value(status, type, up, down)));
   }
 
   /** Adds a variable that belongs to one node, which must never crash. */
   public <S> Variables<M> one(String name, NodeId node, Class<S> type, Function<S, Object> up) {
     return one(name, node, type, up, durable -> neverDown(name));
-  }
-
-  /** A variable that belongs to a single node. */
-  private record NodeVariable<M>(NodeId node, Function<World<M>, Object> value)
-      implements Function<World<M>, Object> {
-    @Override
-    public Object apply(World<M> world) {
-      return value.apply(world);
-    }
   }
 
   /**
@@ -117,7 +99,7 @@ public final class Variables<M> {
     SequencedMap<String, Boolean> seen = new LinkedHashMap<>();
     variables.forEach(
         (name, variable) -> {
-          if (variable instanceof NodeVariable<M> own) {
+          if (variable instanceof NodeVariable.OfOne<M> own) {
             if (own.node().equals(node)) {
               seen.put(name, false);
             }
@@ -215,7 +197,7 @@ public final class Variables<M> {
 
   /** Adds the variable that holds the messages in flight. */
   public Variables<M> network(String name) {
-    return variable(name, World::network);
+    return variable(name, new WorldEncoder.NetworkVariable<>());
   }
 
   /** Adds any other variable. */

@@ -31,6 +31,8 @@ final class ModelsFile {
   private static final Pattern CHECKED =
       Pattern.compile("\\s*(?:INVARIANT|PROPERTY)\\s+(\\w+)\\s*");
 
+  private static final Pattern IDENTIFIER = Pattern.compile("\\w*[A-Za-z]\\w*");
+
   private final String path;
 
   private ModelsFile(String path) {
@@ -240,7 +242,7 @@ final class ModelsFile {
   }
 
   private static boolean isIdentifier(String text) {
-    return text.matches("\\w*[A-Za-z]\\w*");
+    return IDENTIFIER.matcher(text).matches();
   }
 
   private Model model(JsonNode node, Model.Kind kind, Map<String, Model> before) {

@@ -185,12 +185,11 @@ final class StepMatcher<M> {
       transitions = identities.withResentMessages(transitions);
     }
     Identity[] targets = new Identity[transitions.size()];
-    long[] contents = new long[targets.length];
+    Hidden[] contents = new Hidden[targets.length];
     for (int i = 0; i < targets.length; i++) {
       Identity identity = neighbourhood.identity(transitions.get(i).target());
-      Hidden hidden = neighbourhood.hidden(transitions.get(i), identity);
-      targets[i] = storedIdentity(identity, hidden);
-      contents[i] = hidden.ofClass();
+      contents[i] = neighbourhood.hidden(transitions.get(i), identity);
+      targets[i] = storedIdentity(identity, contents[i]);
     }
     if (!hasMergedContents && identities.withResentMessages(transitions).size() > targets.length) {
       hasMergedContents = true;
@@ -240,14 +239,22 @@ final class StepMatcher<M> {
   }
 
   private CodeStep<M> codeStep(
-      int index, Transition<M> transition, Identity identity, long hidden, int known) {
+      int index, Transition<M> transition, Identity identity, Hidden content, int known) {
+    long hidden = content.ofClass();
     Label label = encoding.label(transition.action());
     if (known >= 0) {
       noteMerge(known, hidden);
     }
     // A variable may show hidden content, and the members of a symmetry class have different keys.
     boolean hasKey = known >= 0 && !symmetric && worlds.hidden(known) == hidden;
-    long key = hasKey ? worlds.key(known) : encoding.key(transition.target());
+    long key;
+    if (hasKey) {
+      key = worlds.key(known);
+    } else if (content.exact() == 0) {
+      key = encoding.key(transition.target(), identity, known >= 0);
+    } else {
+      key = encoding.key(transition.target());
+    }
     return new CodeStep<>(index, transition, label, identity, hidden, key, known >= 0, null, true);
   }
 

@@ -5,8 +5,10 @@ import dev.lockstep.conformance.MessageSet;
 import dev.lockstep.conformance.Network;
 import dev.lockstep.conformance.World;
 import dev.lockstep.core.Action;
+import dev.lockstep.harness.internal.WorldFingerprinter.Identity;
 import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.internal.sessions.HashCache;
+import dev.lockstep.tlc.internal.sessions.LongCache;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.tlc.internal.spec.SpecState;
 import dev.lockstep.tlc.internal.spec.SpecStep;
@@ -38,9 +40,15 @@ public final class WorldEncoder<M> {
 
   private static final int MESSAGE_CACHE_SIZE = 1 << 10;
 
+  private static final int KEY_CACHE_SIZE = 1 << 16;
+
   private final Spec spec;
   private final Codec codec;
   private final List<Variable<M>> variables = new ArrayList<>();
+  private final List<Variable<M>> ofNodes = new ArrayList<>();
+  private final List<Variable<M>> ofNetwork = new ArrayList<>();
+  private final List<Variable<M>> ofWorld = new ArrayList<>();
+  private final LongCache keys = new LongCache(KEY_CACHE_SIZE);
   private final ContentHasher contents = new ContentHasher();
   private final Map<Object, Label> actions = new ConcurrentHashMap<>();
   private final HashCache<Encoded> messages = new HashCache<>(MESSAGE_CACHE_SIZE);
@@ -69,6 +77,14 @@ public final class WorldEncoder<M> {
       ConcurrentHashMap<Object, Long> fingerprints,
       AtomicReference<@Nullable Encoded> last) {}
 
+  /** The variable that holds the messages in flight. */
+  public record NetworkVariable<M>() implements Function<World<M>, Object> {
+    @Override
+    public Object apply(World<M> world) {
+      return world.network();
+    }
+  }
+
   /** Creates an encoder for a loaded spec. */
   public WorldEncoder(Spec spec, Binding<M> binding) {
     this.spec = spec;
@@ -84,6 +100,13 @@ public final class WorldEncoder<M> {
                         value,
                         new ConcurrentHashMap<>(),
                         new AtomicReference<>())));
+    for (Variable<M> variable : variables) {
+      switch (variable.value()) {
+        case NodeVariable<M> _ -> ofNodes.add(variable);
+        case NetworkVariable<M> _ -> ofNetwork.add(variable);
+        default -> ofWorld.add(variable);
+      }
+    }
   }
 
   /** Returns the values of the spec's variables in {@code world}, in the order of the binding. */
@@ -121,19 +144,52 @@ public final class WorldEncoder<M> {
    * @throws IllegalArgumentException if there is no such state
    */
   long key(World<M> world) {
+    return key(variables, world);
+  }
+
+  /**
+   * Returns the {@link #key} of a world without hidden content, reusing the terms of recent worlds.
+   * As without symmetry, the functions of the binding are called anew for each new class of worlds.
+   *
+   * @param isKnown whether the search has reached a world of the same symmetry class
+   */
+  long key(World<M> world, Identity identity, boolean isKnown) {
+    return cachedKey(ofNodes, world, isKnown ? identity.statuses() : ~identity.exact())
+        + cachedKey(ofNetwork, world, identity.network())
+        + cachedKey(ofWorld, world, identity.exact());
+  }
+
+  /** Returns the terms of some variables, given the hash of the part of a world that they read. */
+  private long cachedKey(List<Variable<M>> some, World<M> world, long part) {
+    if (some.isEmpty()) {
+      return 0;
+    }
+    long key = keys.get(part);
+    if (key == LongCache.ABSENT) {
+      key = key(some, world);
+      keys.put(part, key);
+    }
+    return key;
+  }
+
+  private long key(List<Variable<M>> some, World<M> world) {
     long key = 0;
-    for (Variable<M> variable : variables) {
+    for (Variable<M> variable : some) {
       key += HashMixer.of(variable.slot(), fingerprint(variable, world));
     }
     return key;
   }
 
   private long fingerprint(Variable<M> variable, World<M> world) {
-    Object value = variable.value().apply(world);
+    NodeVariable.OfEach<M> each =
+        variable.value() instanceof NodeVariable.OfEach<M> function ? function : null;
+    Object value = each == null ? variable.value().apply(world) : each.values(world);
     Long known = variable.fingerprints().get(value);
-    return known != null
-        ? known
-        : cached(variable.fingerprints(), value, value, () -> spec.fingerprint(encode(value)));
+    if (known != null) {
+      return known;
+    }
+    Object whole = each == null ? value : each.function(world, (List<?>) value);
+    return cached(variable.fingerprints(), value, value, () -> spec.fingerprint(encode(whole)));
   }
 
   /**
@@ -190,11 +246,15 @@ public final class WorldEncoder<M> {
     private final ActionCall call;
     private final long hash;
 
+    /** An equal call of the spec, which reuses the objects of frequent calls. */
+    private ActionCall matched;
+
     /** The hashes of the code's action under each permutation, once a signature needs them. */
     volatile long @Nullable [] permuted;
 
     private Label(ActionCall call) {
       this.call = call;
+      this.matched = call;
       this.hash = HashMixer.of(call.toString());
     }
 
@@ -210,17 +270,16 @@ public final class WorldEncoder<M> {
       return hash;
     }
 
-    /**
-     * Returns whether this is {@code other}, without the iterators that comparing lists creates.
-     */
+    /** Returns whether this is {@code other}. */
+    @SuppressWarnings("ReferenceEquality") // comparing records is slow
     boolean is(ActionCall other) {
-      List<TlaValue> arguments = call.arguments();
-      boolean same =
-          call.name().equals(other.name()) && arguments.size() == other.arguments().size();
-      for (int i = 0; same && i < arguments.size(); i++) {
-        same = Objects.equals(arguments.get(i), other.arguments().get(i));
+      if (other != matched) {
+        if (!call.equals(other)) {
+          return false;
+        }
+        matched = other;
       }
-      return same;
+      return true;
     }
   }
 

@@ -140,7 +140,8 @@ final class WorldFingerprinter<M> {
       this.inFlightSum = sums[0] - ofStatuses;
       this.usedTerms = termsOfCounters(center.used());
       add(sums, usedTerms);
-      this.identity = identityOf(sums, ofStatuses, hashOf(network, inFlightSum), usedTerms[0]);
+      this.identity =
+          identityOf(sums, ofStatuses, hashOf(network, inFlight, inFlightSum), usedTerms[0]);
       this.checksum = checksum();
     }
 
@@ -184,8 +185,9 @@ final class WorldFingerprinter<M> {
       long ofNetwork = identity.network();
       if (world.network() != center.network()) {
         long before = sums[0];
-        replaceNetwork(sums, world.network());
-        ofNetwork = hashOf(world.network(), inFlightSum + sums[0] - before);
+        Object[] after = partsOf(world.network());
+        replaceNetwork(sums, after, cacheFor(world.network()));
+        ofNetwork = hashOf(world.network(), after, inFlightSum + sums[0] - before);
       }
       long[] used = usedTerms;
       if (world.used() != center.used()) {
@@ -198,9 +200,9 @@ final class WorldFingerprinter<M> {
 
     /** Replaces the terms of those parts of a network that differ from the center's. */
     @SuppressWarnings("ReferenceEquality") // a message that stays in flight is the same object
-    private void replaceNetwork(long[] sums, Network<M> changed) {
+    private void replaceNetwork(long[] sums, Object[] changed, PartCache cache) {
       int next = 0;
-      for (Object part : partsOf(changed)) {
+      for (Object part : changed) {
         // A step removes at most one message. If more are gone, the rest is hashed again.
         if (next + 1 < inFlight.length && part == inFlight[next + 1]) {
           subtract(sums, inFlightTerms[next++]);
@@ -208,7 +210,7 @@ final class WorldFingerprinter<M> {
         if (next < inFlight.length && part == inFlight[next]) {
           next++;
         } else {
-          add(sums, cacheFor(changed).get(part));
+          add(sums, cache.get(part));
         }
       }
       while (next < inFlight.length) {
@@ -326,9 +328,9 @@ final class WorldFingerprinter<M> {
   }
 
   /** Returns the structural hash of a network, given the sum of the terms of its parts. */
-  private static long hashOf(Network<?> network, long sum) {
-    return network instanceof MessageSet<?> set
-        ? StructuralHasher.hashOfMessageSet(set.messages().size(), sum)
+  private static long hashOf(Network<?> network, Object[] parts, long sum) {
+    return network instanceof MessageSet
+        ? StructuralHasher.hashOfMessageSet(parts.length, sum)
         : sum;
   }
 
