@@ -58,7 +58,10 @@ final class TlaOrder {
   }
 
   static boolean isRecordDomain(SortedMap<TlaValue, TlaValue> mappings) {
-    return !mappings.isEmpty() && mappings.keySet().stream().allMatch(Str.class::isInstance);
+    // The order keeps the values of one kind together.
+    return !mappings.isEmpty()
+        && mappings.firstKey() instanceof Str
+        && mappings.lastKey() instanceof Str;
   }
 
   private static int rank(TlaValue value) {

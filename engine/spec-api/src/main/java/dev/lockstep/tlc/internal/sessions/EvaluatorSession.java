@@ -8,6 +8,7 @@ import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -103,12 +104,14 @@ public final class EvaluatorSession implements AutoCloseable {
 
     @Override
     public void accept(Value[] values, int offset) {
-      if (states.isEmpty()) {
-        states = new ArrayList<>(2);
-      }
       Value[] state = new Value[variables];
       System.arraycopy(values, offset, state, 0, variables);
-      states.add(state);
+      if (states.isEmpty()) {
+        states = Collections.singletonList(state);
+      } else {
+        states = states.size() == 1 ? new ArrayList<>(states) : states;
+        states.add(state);
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.tlc.internal.spec;
 import dev.lockstep.value.TlaValue;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +20,32 @@ public record ActionCall(String name, List<TlaValue> arguments) implements Seria
     arguments = List.copyOf(arguments);
   }
 
-  // Drives compare calls millions of times, and the generated methods are slow until compiled.
+  // Drives compare calls millions of times, and the generated methods would create iterators.
   @Override
   public boolean equals(@Nullable Object other) {
-    return this == other
-        || (other instanceof ActionCall call
-            && name.equals(call.name)
-            && arguments.equals(call.arguments));
+    if (this == other) {
+      return true;
+    }
+    if (!(other instanceof ActionCall call)
+        || !name.equals(call.name)
+        || arguments.size() != call.arguments.size()) {
+      return false;
+    }
+    for (int i = 0; i < arguments.size(); i++) {
+      if (!Objects.equals(arguments.get(i), call.arguments.get(i))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   @Override
   public int hashCode() {
-    return 31 * name.hashCode() + arguments.hashCode();
+    int hash = 1;
+    for (int i = 0; i < arguments.size(); i++) {
+      hash = 31 * hash + arguments.get(i).hashCode();
+    }
+    return 31 * name.hashCode() + hash;
   }
 
   @Override

@@ -6,7 +6,9 @@ import dev.lockstep.tlc.engine.internal.compiler.NameScope;
 import dev.lockstep.tlc.engine.internal.compiler.TermCompiler;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
+import dev.lockstep.tlc.internal.sessions.HashCache;
 import dev.lockstep.tlc.internal.sessions.LazyTerm;
+import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -206,6 +208,9 @@ public sealed class StepTree {
      * operator, contains a prime, or has failed before.
      */
     final @Nullable LazyTerm[] arguments;
+
+    /** The calls on recent paths to this one, by a hash of their arguments. */
+    final HashCache<List<ActionCall>> recentCalls = new HashCache<>(1 << 10);
 
     Call(
         CompiledFormulas program,

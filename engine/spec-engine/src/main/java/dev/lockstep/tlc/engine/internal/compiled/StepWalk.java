@@ -5,6 +5,7 @@ import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.engine.internal.interpreted.NameConstraints;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import dev.lockstep.tlc.internal.sessions.EvaluatorSession;
+import dev.lockstep.tlc.internal.sessions.LazyTerm;
 import dev.lockstep.tlc.internal.spec.ActionCall;
 import dev.lockstep.value.TlaValue;
 import java.util.AbstractList;
@@ -24,6 +25,9 @@ public abstract class StepWalk {
    * element in memory at a time.
    */
   static final int MAX_ELEMENTS = 1 << 17;
+
+  /** The maximum {@link Value#weight} of an argument whose call is cached. */
+  private static final int MAX_CACHED_WEIGHT = 1 << 7;
 
   final EvaluatorSession session;
   final DualState state;
@@ -154,6 +158,39 @@ public abstract class StepWalk {
 
   /** Returns all calls on a path, outermost first. Their names must be bound in the session. */
   final List<ActionCall> calls(@Nullable Path innermost) {
+    // A search meets the same calls in most states, but the calls of a log seldom recur.
+    long hash = selection.isAll() ? hashOfArguments(innermost) : 0;
+    if (innermost == null || hash == 0) {
+      return evaluateCalls(innermost);
+    }
+    List<ActionCall> calls = innermost.call.recentCalls.get(hash);
+    if (calls == null) {
+      calls = evaluateCalls(innermost);
+      innermost.call.recentCalls.put(hash, calls);
+    }
+    return calls;
+  }
+
+  /** Returns a hash of all arguments on a path, or 0 if one is large or must be left to TLC. */
+  private long hashOfArguments(@Nullable Path innermost) {
+    long hash = 1;
+    try {
+      for (Path path = innermost; path != null; path = path.outer) {
+        for (LazyTerm argument : path.call.arguments) {
+          Value value = argument == null ? null : session.value(argument);
+          if (value == null || value.weight() > MAX_CACHED_WEIGHT) {
+            return 0;
+          }
+          hash = Value.mix(31 * hash + value.hash());
+        }
+      }
+      return hash;
+    } catch (EvaluationException e) {
+      return 0;
+    }
+  }
+
+  private List<ActionCall> evaluateCalls(@Nullable Path innermost) {
     int count = innermost == null || program.spec.next().isRootNamed() ? 1 : 0;
     for (Path path = innermost; path != null; path = path.outer) {
       count++;

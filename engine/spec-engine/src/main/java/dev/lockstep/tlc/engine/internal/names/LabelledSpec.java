@@ -163,8 +163,12 @@ final class LabelledSpec extends ForwardingSpec implements CrossCheckedSpec {
   }
 
   /** Removes the calls that follow the label of each step, and keeps the selected steps. */
+  @SuppressWarnings("ReferenceEquality") // ALL is a singleton
   private List<SpecStep> shortened(
       List<SpecStep> distinct, Map<List<String>, Integer> surplus, ActionFilter filter) {
+    if (surplus.isEmpty() && filter == ActionFilter.ALL && labelling.omitted.isEmpty()) {
+      return distinct;
+    }
     List<SpecStep> steps = new ArrayList<>(distinct.size());
     boolean isChanged = false;
     for (SpecStep step : distinct) {

@@ -90,7 +90,8 @@ final class Labelling {
 
   /**
    * The number of calls at the end of a step's path that follow its label, by the names on that
-   * path. It is null if the path alone does not determine the label of every step.
+   * path, unless that number is 0. It is null if the path alone does not determine the label of
+   * every step.
    */
   final @Nullable Map<List<String>, Integer> surplusByPath;
 
@@ -285,6 +286,7 @@ final class Labelling {
         return null;
       }
     }
+    surplus.values().removeIf(count -> count == 0);
     return surplus;
   }
 }
