@@ -164,7 +164,7 @@ final class TypedDriver implements Driver, TypedSteps {
     }
     Object driver = Objects.requireNonNull(instance);
     forEachCalls(driver, Calls::settle);
-    Map<String, ShownValue> state = new HashMap<>();
+    Map<String, ShownValue> state = HashMap.newHashMap(members().variables.size());
     for (Map.Entry<String, VariableBinding> variable : members().variables.entrySet()) {
       state.put(variable.getKey(), variable.getValue().read(driver, isInitial));
     }

@@ -28,8 +28,8 @@ class RecurringValuesTest {
 
   @Test
   void equal_content_is_converted_once() {
-    assertThat(values.show(new Box(new ArrayList<>(List.of(1, "a")))))
-        .isSameAs(values.show(new Box(List.of(1, "a"))));
+    assertThat(values.show(new Box(new ArrayList<>(List.of(1, "a")))).value())
+        .isSameAs(values.show(new Box(List.of(1, "a"))).value());
   }
 
   @Test

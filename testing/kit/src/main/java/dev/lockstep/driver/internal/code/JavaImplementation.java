@@ -202,13 +202,6 @@ public final class JavaImplementation implements CodeUnderTest {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // only the latest answer is known in detail
-  public Object identify(SortedMap<Place, LoggedValue> observed) {
-    ShownState latest = shown;
-    return latest.logged == observed ? latest : observed;
-  }
-
-  @Override
   public void endPath() throws DriverException, CodeFailure {
     if (typed.isPresent()) {
       call(
@@ -369,7 +362,7 @@ public final class JavaImplementation implements CodeUnderTest {
     }
     ShownState state = new ShownState(known.getValue(), values);
     shown = state;
-    return state.logged;
+    return state;
   }
 
   public static Place place(String text) throws DriverException {

@@ -101,6 +101,14 @@ public final class ModelState {
     isShownExactly = false;
   }
 
+  void markInside() {
+    if (!isInside) {
+      // The cached steps were computed for a state outside the bounds.
+      forgetAnswers();
+      isInside = true;
+    }
+  }
+
   void forgetAnswers() {
     hasAnswers = false;
     steps = null;

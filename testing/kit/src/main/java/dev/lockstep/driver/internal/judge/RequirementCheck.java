@@ -83,7 +83,8 @@ final class RequirementCheck {
   }
 
   private Optional<String> violated(Scope scope, SpecState from, SpecState to) {
-    for (Condition condition : requirements.conditions()) {
+    for (int i = 0; i < requirements.conditions().size(); i++) {
+      Condition condition = requirements.conditions().get(i);
       try {
         if (condition.scope() == scope && !condition.test().holds(from, to)) {
           return Optional.of(condition.description());

@@ -112,9 +112,14 @@ public final class StateSpace {
 
   /** Returns a state that the model with its bounds reaches. */
   public ModelState inside(SpecState state) {
-    ModelState found = intern(withoutBounds(state));
-    markInside(found);
-    return found;
+    return inside(intern(withoutBounds(state)));
+  }
+
+  private ModelState inside(ModelState state) {
+    ModelState kept = graph.isPresent() ? graph.get().keep(state) : state;
+    state.markInside();
+    kept.markInside();
+    return kept;
   }
 
   /** Returns the number of a state in the graph, or -1 if the graph lacks it. */
@@ -169,6 +174,10 @@ public final class StateSpace {
   /** Returns the steps of one call. Those of the others are computed only if they are expected. */
   List<Transition> steps(ModelState state, ActionCall call) throws SpecException {
     if (!state.hasAllSteps && expectsAllCalls && state.isInside) {
+      List<Transition> stored = graph.orElseThrow().steps(state, call);
+      if (stored != null) {
+        return stored;
+      }
       try {
         steps(state);
       } catch (SpecException e) {
@@ -209,11 +218,11 @@ public final class StateSpace {
   ModelState target(ModelState source, Transition step) throws SpecException {
     if (step.target == null) {
       step.target = intern(step.reached);
+      if (staysInside(source, step)) {
+        step.target = inside(step.target);
+      }
       // Many steps have the same target, of which the cache should keep one copy.
       step.reached = step.target.unbounded;
-      if (staysInside(source, step)) {
-        markInside(step.target);
-      }
     }
     return step.target;
   }
@@ -261,7 +270,9 @@ public final class StateSpace {
                 ? graph.get().violatedIn(target, check)
                 : check.violatedIn(target.bounded());
     target.isSound = found.isEmpty();
-    found = found.or(() -> check.violatedBetween(source.bounded(), target.bounded()));
+    if (found.isEmpty()) {
+      found = check.violatedBetween(source.bounded(), target.bounded());
+    }
     step.isSound = found.isEmpty();
     return found;
   }
@@ -280,20 +291,25 @@ public final class StateSpace {
   }
 
   /**
-   * Computes all steps from a state. Where the graph has the model's answer, only one spec is
+   * Computes all steps from a state. Where the graph has the model's answer, at most one spec is
    * asked.
    */
   private List<Transition> computeAll(ModelState state) throws SpecException {
-    List<SpecStep> all = successors(state, ActionFilter.ALL);
-    if (!isOneSpec && state.isInside && graph.isPresent()) {
-      Optional<List<Transition>> steps = graph.get().classify(state, all, this::intern);
-      // The graph lacks the model's steps out of its constraints, which must be checked too.
-      if (steps.isPresent()
-          && (check.isEmpty() || steps.get().stream().allMatch(step -> step.isOfModel))) {
-        return steps.get();
-      }
+    if (!state.isInside || graph.isEmpty()) {
+      return compute(state, ActionFilter.ALL);
     }
-    return combine(state, ActionFilter.ALL, all);
+    List<Transition> stored = graph.get().steps(state, null);
+    if (stored != null) {
+      return stored;
+    }
+    List<SpecStep> all = successors(state, ActionFilter.ALL);
+    List<Transition> steps = graph.get().classify(state, all, this::intern).orElse(null);
+    // The graph lacks the model's steps out of its constraints, which must be checked too.
+    boolean isEnough = steps != null;
+    for (int i = 0; steps != null && i < steps.size(); i++) {
+      isEnough &= steps.get(i).isOfModel || (!isOneSpec && check.isEmpty());
+    }
+    return steps != null && isEnough ? steps : combine(state, ActionFilter.ALL, all);
   }
 
   private List<Transition> compute(ModelState state, ActionFilter filter) throws SpecException {
@@ -350,14 +366,6 @@ public final class StateSpace {
 
   private SpecState withoutBounds(SpecState state) {
     return isOneSpec ? state : unbounded.state(state.values());
-  }
-
-  private static void markInside(ModelState state) {
-    if (!state.isInside) {
-      // The cached steps were computed for a state outside the bounds.
-      state.forgetAnswers();
-      state.isInside = true;
-    }
   }
 
   private ModelState intern(SpecState state) {

@@ -36,8 +36,10 @@ final class Transition {
   }
 
   /** Returns a step that is known to stay inside the bounds. */
-  static Transition inside(ActionCall call, SpecState reached) {
-    Transition step = new Transition(call, reached, null);
+  static Transition inside(ActionCall call, ModelState target) {
+    target.markInside();
+    Transition step = new Transition(call, target.unbounded, null);
+    step.target = target;
     step.isOfModel = true;
     step.staysInside = true;
     return step;

@@ -509,7 +509,7 @@ public final class TrialWalk {
   private void recordAnswer(Optional<ActionCall> call, Answer answer, PossibleStates after)
       throws DriverException {
     ModelState state = after.candidates().getFirst().state;
-    boolean isKnown = state.isKnownToFit(code.identify(answer.state()));
+    boolean isKnown = state.isKnownToFit(answer.state());
     if (!isKnown || !state.isShownExactly) {
       representation.rejectLossyMatch(state);
       boolean isWhole = context.omissions().recordAnswer(call, answer.state(), space.values(state));
@@ -546,7 +546,8 @@ public final class TrialWalk {
 
   /** Records the conditions that are false on some of the paths that explain the answers. */
   private void recordDoubts(PossibleStates states) {
-    for (Candidate candidate : states.candidates()) {
+    for (int i = 0; i < states.candidates().size(); i++) {
+      Candidate candidate = states.candidates().get(i);
       if (candidate.violation != null) {
         context.requirements().recordUncertain(candidate.violation);
       } else if (candidate.falseBeyondBounds != null) {
