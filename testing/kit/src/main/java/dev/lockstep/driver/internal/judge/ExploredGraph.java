@@ -21,6 +21,9 @@ final class ExploredGraph {
   /** The states are kept only if the heap has this many bytes for each of them. */
   private static final int MIN_BYTES_PER_STATE = 1_000;
 
+  /** The part of the heap that the spec and the caches need. */
+  private static final long RESERVED_BYTES = 64L << 20;
+
   private final StateGraph graph;
   private final boolean isExact;
   private final FingerprintIndex numbers = new FingerprintIndex();
@@ -45,7 +48,8 @@ final class ExploredGraph {
   ExploredGraph(StateGraph graph, boolean isExact) {
     this.graph = graph;
     this.isExact = isExact;
-    boolean fits = graph.states() < Runtime.getRuntime().maxMemory() / MIN_BYTES_PER_STATE;
+    long room = Runtime.getRuntime().maxMemory() - RESERVED_BYTES;
+    boolean fits = graph.states() < room / MIN_BYTES_PER_STATE;
     this.kept = new SoftReference<>(isExact && fits ? new ModelState[graph.states()] : null);
     for (int state = 0; state < graph.states(); state++) {
       numbers.add(graph.fingerprint(state));
