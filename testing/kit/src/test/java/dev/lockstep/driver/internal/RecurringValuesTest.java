@@ -82,7 +82,7 @@ class RecurringValuesTest {
       assertSameAsFresh(items);
     }
 
-    assertThat(values.show(List.of(1, 2, 3), last)).isSameAs(first);
+    assertThat(values.show(List.of(1, 2, 3), last).value()).isSameAs(first.value());
   }
 
   @Test
