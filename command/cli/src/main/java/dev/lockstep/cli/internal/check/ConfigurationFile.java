@@ -156,8 +156,10 @@ record ConfigurationFile(
 
   /** Returns the error for a configuration that also loads with a rival. */
   InputException alsoFits(Path rival) {
-    String problem = "this configuration may be meant for %s or for %s";
-    return InputException.in(file, problem.formatted(nameOf(module), nameOf(rival)))
+    return InputException.in(
+            file,
+            "this configuration may be meant for %s or for %s"
+                .formatted(nameOf(module), nameOf(rival)))
         .hint(NAME_THE_MODULE.formatted(nameOf(module)));
   }
 }
