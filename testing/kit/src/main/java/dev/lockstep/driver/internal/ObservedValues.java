@@ -1,9 +1,7 @@
 package dev.lockstep.driver.internal;
 
-import dev.lockstep.driver.internal.ShownValue.Forms;
 import dev.lockstep.recorder.internal.BadValueException;
 import dev.lockstep.recorder.internal.LogValues;
-import dev.lockstep.tlc.internal.sessions.LongCache;
 import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
@@ -29,8 +27,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +43,7 @@ public final class ObservedValues {
   private static final int MAX_DEPTH = 190;
 
   /** The total size of the snapshots whose conversions are kept. */
-  private static final int MAX_RECENT_SIZE = 1 << 16;
-
-  private static final int MAX_CONVERTIBLE = 1 << 20;
+  private static final int MAX_RECENT_SIZE = 1 << 17;
 
   private static final ClassValue<RecordShape> RECORDS =
       new ClassValue<>() {
@@ -85,12 +79,8 @@ public final class ObservedValues {
     }
   }
 
-  private final Map<ValueSnapshot, Forms> recent = new ConcurrentHashMap<>();
+  private final Map<ValueSnapshot, ShownValue> recent = new ConcurrentHashMap<>();
   private final AtomicInteger recentSize = new AtomicInteger();
-
-  /** The hashes of the snapshots whose conversion has succeeded, and can therefore be put off. */
-  private final LongCache convertible = new LongCache(MAX_CONVERTIBLE);
-
   private final Set<String> texts;
   private final Codec codec;
   private final LogValues everyday;
@@ -195,38 +185,33 @@ public final class ObservedValues {
     }
     ValueSnapshot snapshot = ValueSnapshot.of(value, last == null ? null : last.snapshot());
     if (snapshot == null) {
-      return new ShownValue(convert(value), null);
+      return convert(value);
     }
-    if (last != null && last.snapshot() == snapshot) {
-      return last;
-    }
-    long hash = snapshot.longHash();
-    if (convertible.get(hash) != LongCache.ABSENT) {
-      // The judge recognises most observations by their snapshots, and never asks for the forms.
-      return new ShownValue(() -> lookUp(snapshot), snapshot);
-    }
-    Forms forms = lookUp(snapshot);
-    convertible.put(hash, 1);
-    return new ShownValue(forms, snapshot);
+    return last != null && last.snapshot() == snapshot ? last : lookUp(value, snapshot);
   }
 
-  private Forms lookUp(ValueSnapshot snapshot) {
-    Forms forms = recent.get(snapshot);
-    if (forms == null) {
-      forms = convert(snapshot.restore());
+  private ShownValue lookUp(@Nullable Object value, ValueSnapshot snapshot) {
+    ShownValue known = recent.get(snapshot);
+    if (known != null) {
+      return known;
+    }
+    ShownValue shown = convert(value);
+    // Another thread of the code may have changed the value in between.
+    if (snapshot.equals(ValueSnapshot.of(value, snapshot))) {
+      shown = new ShownValue(shown.value(), shown.withoutOrder(), shown.logged(), snapshot);
       if (recentSize.addAndGet(snapshot.size()) > MAX_RECENT_SIZE) {
         recent.clear();
         recentSize.set(snapshot.size());
       }
-      recent.put(snapshot, forms);
+      recent.put(snapshot, shown);
     }
-    return forms;
+    return shown;
   }
 
-  private Forms convert(@Nullable Object value) {
+  private ShownValue convert(@Nullable Object value) {
     Pass pass = new Pass(Mode.EXACT);
     TlaValue exact = encode(value, 0, pass);
-    return new Forms(
+    return new ShownValue(
         exact, pass.hasDoubtfulOrder ? encode(value, 0, new Pass(Mode.WITHOUT_ORDER)) : exact);
   }
 
@@ -235,10 +220,7 @@ public final class ObservedValues {
       throw new IllegalArgumentException("it is nested deeper than " + MAX_DEPTH + " levels");
     }
     Object plain =
-        value instanceof TlaValue
-                || value instanceof String
-                || value instanceof Integer
-                || value instanceof ValueSnapshot.Part
+        value instanceof TlaValue || value instanceof String || value instanceof Integer
             ? value
             : simplify(value);
     if (plain == null) {
@@ -259,21 +241,9 @@ public final class ObservedValues {
       case Number number ->
           throw new IllegalArgumentException(
               "TLC has no fractions and only 32 bits, so it lacks " + number);
-      case Collection<?> items ->
-          collection(items, items instanceof Set, promisesOrder(items), depth, pass);
-      case Map<?, ?> map -> function(map::forEach, depth, pass);
-      case ValueSnapshot.Items(List<Object> items, boolean isSet, boolean isOrdered) ->
-          collection(items, isSet, isOrdered, depth, pass);
-      case ValueSnapshot.Entries entries -> function(entries::forEach, depth, pass);
-      case ValueSnapshot.Components(Class<?> type, List<Object> components) -> {
-        Map<String, TlaValue> fields = new TreeMap<>();
-        for (Method accessor : RECORDS.get(type).accessors()) {
-          fields.put(accessor.getName(), encode(components.get(fields.size()), depth + 1, pass));
-        }
-        yield record(type, fields);
-      }
-      case Record record ->
-          record(record.getClass(), fields(record, part -> encode(part, depth + 1, pass)));
+      case Collection<?> items -> collection(items, depth, pass);
+      case Map<?, ?> map -> function(map, depth, pass);
+      case Record record -> record(record, depth, pass);
       default ->
           throw new IllegalArgumentException(
               "a Java "
@@ -282,19 +252,18 @@ public final class ObservedValues {
     };
   }
 
-  private TlaValue collection(
-      Collection<?> items, boolean isSet, boolean isOrdered, int depth, Pass pass) {
+  private TlaValue collection(Collection<?> items, int depth, Pass pass) {
     List<TlaValue> elements = new ArrayList<>(items.size());
     items.forEach(item -> elements.add(encode(item, depth + 1, pass)));
-    if (isSet) {
+    if (items instanceof Set) {
       TlaValue set = TlaValue.set(elements);
       if (pass.mode == Mode.EXACT && ValueParts.elements(set).size() < elements.size()) {
         throw new IllegalArgumentException("two elements of this set are the same value in TLA+");
       }
-      return pass.mode != Mode.LOOSE && isOrdered ? TlaValue.sequence(elements) : set;
+      return pass.mode != Mode.LOOSE && promisesOrder(items) ? TlaValue.sequence(elements) : set;
     }
     // Many queues of libraries have an order without saying so, so their iteration order is tried.
-    boolean isDoubtful = elements.size() > 1 && !isOrdered;
+    boolean isDoubtful = elements.size() > 1 && !promisesOrder(items);
     pass.hasDoubtfulOrder |= isDoubtful;
     return isDoubtful && pass.mode == Mode.WITHOUT_ORDER
         ? TlaValue.set(elements)
@@ -343,17 +312,14 @@ public final class ObservedValues {
     };
   }
 
-  private TlaValue function(
-      Consumer<BiConsumer<@Nullable Object, @Nullable Object>> entries, int depth, Pass pass) {
+  private TlaValue function(Map<?, ?> map, int depth, Pass pass) {
     SortedMap<TlaValue, TlaValue> mappings = new TreeMap<>(TlaValue.ORDER);
-    entries.accept(
+    map.forEach(
         (key, image) -> {
-          TlaValue encoded = encode(key, depth + 1, pass);
-          if (mappings.put(encoded, encode(image, depth + 1, pass)) != null
+          if (mappings.put(encode(key, depth + 1, pass), encode(image, depth + 1, pass)) != null
               && pass.mode != Mode.WITHOUT_ORDER) {
             throw new IllegalArgumentException(
-                "two keys of this map are the same value in TLA+, "
-                    + (key instanceof ValueSnapshot.Part ? encoded : key));
+                "two keys of this map are the same value in TLA+, " + key);
           }
         });
     return TlaValue.function(mappings);
@@ -381,12 +347,14 @@ public final class ObservedValues {
     return fields;
   }
 
-  private TlaValue record(Class<?> type, Map<String, TlaValue> fields) {
-    if (RECORDS.get(type).isTagged()) {
-      String name = type.getSimpleName();
+  private TlaValue record(Record record, int depth, Pass pass) {
+    Map<String, TlaValue> fields = fields(record, part -> encode(part, depth + 1, pass));
+    if (RECORDS.get(record.getClass()).isTagged()) {
+      String name = record.getClass().getSimpleName();
       fields.putIfAbsent(TYPE, TlaValue.of(named(name, texts).orElse(name)));
     }
-    return LogValues.isName(type, field -> field.equals("name") || !texts.contains(field))
+    return LogValues.isName(
+            record.getClass(), field -> field.equals("name") || !texts.contains(field))
         ? fields.values().iterator().next()
         : TlaValue.record(fields);
   }

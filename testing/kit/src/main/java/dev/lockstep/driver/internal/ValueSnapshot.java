@@ -3,19 +3,16 @@ package dev.lockstep.driver.internal;
 import dev.lockstep.trace.internal.values.ValueParts;
 import dev.lockstep.value.TlaValue;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A flat copy of the current content of a small Java value, which the code may change later. Taking
- * a snapshot is much cheaper than a conversion, which {@link ObservedValues} can do later from it.
+ * A flat copy of the current content of a small Java value, which the code may change later. {@link
+ * ObservedValues} converts values with equal snapshots to equal results, and taking a snapshot is
+ * much cheaper than a conversion.
  */
 public final class ValueSnapshot {
 
@@ -32,22 +29,6 @@ public final class ValueSnapshot {
     MAP,
     END
   }
-
-  /** A compound part of a {@linkplain #restore restored} value. */
-  sealed interface Part {}
-
-  record Items(List<Object> items, boolean isSet, boolean isOrdered) implements Part {}
-
-  /** The content of a map, in which each key is followed by its value. */
-  record Entries(List<Object> items) implements Part {
-    void forEach(BiConsumer<@Nullable Object, @Nullable Object> action) {
-      for (int i = 0; i < items.size(); i += 2) {
-        action.accept(items.get(i), items.get(i + 1));
-      }
-    }
-  }
-
-  record Components(Class<?> type, List<Object> components) implements Part {}
 
   private static final ValueSnapshot EMPTY = new ValueSnapshot(new Object[0], 0);
 
@@ -89,44 +70,11 @@ public final class ValueSnapshot {
 
   @Override
   public int hashCode() {
-    return Long.hashCode(longHash());
-  }
-
-  long longHash() {
     long hash = 0;
     for (int i = 0; i < size; i++) {
-      long token = tokens[i] instanceof Long number ? number : tokens[i].hashCode();
-      hash = Long.rotateLeft((hash + token + 1) * 0x9E3779B97F4A7C15L, 29);
+      hash = Long.rotateLeft((hash + tokens[i].hashCode()) * 0x9E3779B97F4A7C15L, 29);
     }
-    return hash;
-  }
-
-  /** Returns the content as an atom or a {@link Part}. */
-  Object restore() {
-    Iterator<Object> rest = Arrays.asList(tokens).iterator();
-    return restore(rest.next(), rest);
-  }
-
-  private static Object restore(Object first, Iterator<Object> rest) {
-    if (first instanceof TlaValue tla && ValueParts.isCompound(tla)) {
-      restore(rest.next(), rest);
-    }
-    if (!(first instanceof Mark || first instanceof Class)) {
-      return first;
-    }
-    List<Object> items = new ArrayList<>();
-    for (Object next = rest.next(); next != Mark.END; next = rest.next()) {
-      items.add(restore(next, rest));
-    }
-    if (first instanceof Class<?> type) {
-      return new Components(type, items);
-    }
-    return first == Mark.MAP
-        ? new Entries(items)
-        : new Items(
-            items,
-            first == Mark.SET || first == Mark.ORDERED_SET,
-            first == Mark.ORDERED_SET || first == Mark.ORDERED_COLLECTION);
+    return Long.hashCode(hash);
   }
 
   private boolean copy(@Nullable Object value) {
@@ -137,9 +85,6 @@ public final class ValueSnapshot {
         || value instanceof Long
         || (value instanceof TlaValue tla && !ValueParts.isCompound(tla))) {
       return add(value);
-    } else if (value instanceof TlaValue) {
-      // The components follow only so that they count towards the size.
-      return add(value) && copyComponents((Record) value);
     } else if (value instanceof Collection<?> items) {
       return isFromJdk(items) && copyItems(items);
     } else if (value instanceof Map<?, ?> map) {
@@ -205,8 +150,7 @@ public final class ValueSnapshot {
     }
     if (size >= sharedSize || !token.equals(tokens[size])) {
       if (sharedSize >= 0 || size == tokens.length) {
-        tokens =
-            Arrays.copyOf(tokens, size < sharedSize ? sharedSize : size + SPARE_TOKENS + size / 2);
+        tokens = Arrays.copyOf(tokens, Math.max(sharedSize, size) + SPARE_TOKENS + size / 2);
         sharedSize = -1;
       }
       tokens[size] = token;

@@ -28,8 +28,8 @@ class RecurringValuesTest {
 
   @Test
   void equal_content_is_converted_once() {
-    assertThat(values.show(new Box(new ArrayList<>(List.of(1, "a")))).value())
-        .isSameAs(values.show(new Box(List.of(1, "a"))).value());
+    assertThat(values.show(new Box(new ArrayList<>(List.of(1, "a")))))
+        .isSameAs(values.show(new Box(List.of(1, "a"))));
   }
 
   @Test
@@ -82,7 +82,7 @@ class RecurringValuesTest {
       assertSameAsFresh(items);
     }
 
-    assertThat(values.show(List.of(1, 2, 3), last).value()).isSameAs(first.value());
+    assertThat(values.show(List.of(1, 2, 3), last)).isSameAs(first);
   }
 
   @Test

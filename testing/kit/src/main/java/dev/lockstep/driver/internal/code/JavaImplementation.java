@@ -202,6 +202,13 @@ public final class JavaImplementation implements CodeUnderTest {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // only the latest answer is known in detail
+  public Object identify(SortedMap<Place, LoggedValue> observed) {
+    ShownState latest = shown;
+    return latest.logged == observed ? latest : observed;
+  }
+
+  @Override
   public void endPath() throws DriverException, CodeFailure {
     if (typed.isPresent()) {
       call(
@@ -362,7 +369,7 @@ public final class JavaImplementation implements CodeUnderTest {
     }
     ShownState state = new ShownState(known.getValue(), values);
     shown = state;
-    return state;
+    return state.logged;
   }
 
   public static Place place(String text) throws DriverException {

@@ -3,88 +3,31 @@ package dev.lockstep.driver.internal.code;
 import dev.lockstep.driver.internal.ShownValue;
 import dev.lockstep.trace.internal.LoggedValue;
 import dev.lockstep.trace.internal.Place;
-import java.util.AbstractMap;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One observation of a Java driver. Most observations repeat one that has already been compared
- * with the same state, and the judge recognises them by their {@link #content}. Instances are
- * immutable maps, whose values are converted only if they are read.
+ * with the same state, and the judge recognises them by their {@link #content}. Instances are not
+ * changed after their creation.
  */
-@SuppressWarnings("JdkObsolete") // answers are sorted maps, and need no navigation
-public final class ShownState extends AbstractMap<Place, LoggedValue>
-    implements SortedMap<Place, LoggedValue> {
+public final class ShownState {
 
   private final List<Place> places;
   private final ShownValue[] values;
-  private @Nullable SortedMap<Place, LoggedValue> logged;
+  final SortedMap<Place, LoggedValue> logged = new TreeMap<>();
 
   /** Creates the observation in which each place has the value at its index. */
   ShownState(List<Place> places, ShownValue[] values) {
     this.places = places;
     this.values = values;
-  }
-
-  private SortedMap<Place, LoggedValue> logged() {
-    if (logged == null) {
-      logged = new TreeMap<>();
-      for (int i = 0; i < values.length; i++) {
-        logged.put(places.get(i), values[i].logged());
-      }
+    for (int i = 0; i < values.length; i++) {
+      logged.put(places.get(i), values[i].logged());
     }
-    return logged;
-  }
-
-  @Override
-  public Set<Entry<Place, LoggedValue>> entrySet() {
-    return logged().entrySet();
-  }
-
-  @Override
-  public @Nullable LoggedValue get(Object place) {
-    return logged().get(place);
-  }
-
-  @Override
-  public boolean containsKey(Object place) {
-    return logged().containsKey(place);
-  }
-
-  @Override
-  public @Nullable Comparator<? super Place> comparator() {
-    return logged().comparator();
-  }
-
-  @Override
-  public SortedMap<Place, LoggedValue> subMap(Place from, Place to) {
-    return logged().subMap(from, to);
-  }
-
-  @Override
-  public SortedMap<Place, LoggedValue> headMap(Place to) {
-    return logged().headMap(to);
-  }
-
-  @Override
-  public SortedMap<Place, LoggedValue> tailMap(Place from) {
-    return logged().tailMap(from);
-  }
-
-  @Override
-  public Place firstKey() {
-    return logged().firstKey();
-  }
-
-  @Override
-  public Place lastKey() {
-    return logged().lastKey();
   }
 
   /** Returns the places, which are the same object as long as the driver shows the same ones. */

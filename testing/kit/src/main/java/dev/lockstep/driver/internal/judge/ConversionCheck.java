@@ -75,8 +75,7 @@ final class ConversionCheck {
   /** Throws if the values, which match those of the spec, do so only because of a conversion. */
   void requireExactMatch(CheckedPairs exact) throws DriverException {
     for (Pair pair : pairs) {
-      if (!ValueParts.isCompound(pair.shown.value())
-          || exact.contains(pair.shown.logged(), pair.spec)) {
+      if (!ValueParts.isCompound(pair.shown.value()) || exact.contains(pair.shown, pair.spec)) {
         continue;
       }
       Loss loss = LossyComparison.ofMatch(pair.shown, pair.spec);
@@ -84,7 +83,7 @@ final class ConversionCheck {
       if (loss != null && (loss != Loss.REPETITION || code.typed().isPresent())) {
         throw error(pair, loss);
       }
-      exact.add(pair.shown.logged(), pair.spec);
+      exact.add(pair.shown, pair.spec);
     }
   }
 

@@ -272,7 +272,9 @@ public final class TlaCallSpec implements CallSpec<ModelState> {
   /** Refuses a comparison that would drop an element or invent an order. */
   private static void requireExactComparison(
       String name, TlaValue shown, TlaValue expected, boolean matches) {
-    LossyComparison.Loss loss = LossyComparison.ofMatch(new ShownValue(shown, shown), expected);
+    LossyComparison.Loss loss =
+        LossyComparison.ofMatch(
+            new ShownValue(shown, shown, LoggedValue.of(shown), null), expected);
     if (loss == LossyComparison.Loss.ORDER || (loss != null && matches)) {
       throw new AdapterException(loss.describe(name, shown.toString()));
     }

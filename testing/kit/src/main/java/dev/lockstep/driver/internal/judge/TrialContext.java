@@ -74,6 +74,7 @@ public final class TrialContext {
 
   private final Binding.Bound bound;
   private final BoundedModel model;
+  private final CodeUnderTest code;
   private final StateSpace space;
   private final Optional<TypedSteps> typed;
   private final Map<Optional<ActionCall>, Throwable> causes = new HashMap<>();
@@ -145,6 +146,7 @@ public final class TrialContext {
       throws SpecException {
     this.bound = rules.bound();
     this.model = bound.model();
+    this.code = code;
     this.graph = graph;
     this.typed = code.typed();
     this.freedom = rules.options().freedom();
@@ -486,7 +488,8 @@ public final class TrialContext {
   /** Returns whether an answer has nothing to resolve or to record, as nearly all answers do. */
   @SuppressWarnings("ReferenceEquality") // comparing would cost more than the loop
   private boolean hasOnlyKnownVariables(Answer answer) {
-    Object places = answer.state() instanceof ShownState shown ? shown.places() : answer.state();
+    Object places =
+        code.identify(answer.state()) instanceof ShownState shown ? shown.places() : answer.state();
     if (places == lastResolved) {
       return true;
     }
@@ -540,7 +543,7 @@ public final class TrialContext {
 
   /** Returns whether a state agrees with the observed values. */
   public boolean fits(SortedMap<Place, LoggedValue> seen, ModelState state) {
-    if (state.isKnownToFit(seen)) {
+    if (state.isKnownToFit(code.identify(seen))) {
       return true;
     }
     Map<String, TlaValue> there = space.values(state);
@@ -556,7 +559,7 @@ public final class TrialContext {
         return observations.agree(compared, state.bounded());
       }
     }
-    state.recordFitting(seen);
+    state.recordFitting(code.identify(seen));
     return true;
   }
 

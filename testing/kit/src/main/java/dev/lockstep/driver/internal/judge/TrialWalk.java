@@ -509,7 +509,7 @@ public final class TrialWalk {
   private void recordAnswer(Optional<ActionCall> call, Answer answer, PossibleStates after)
       throws DriverException {
     ModelState state = after.candidates().getFirst().state;
-    boolean isKnown = state.isKnownToFit(answer.state());
+    boolean isKnown = state.isKnownToFit(code.identify(answer.state()));
     if (!isKnown || !state.isShownExactly) {
       representation.rejectLossyMatch(state);
       boolean isWhole = context.omissions().recordAnswer(call, answer.state(), space.values(state));
