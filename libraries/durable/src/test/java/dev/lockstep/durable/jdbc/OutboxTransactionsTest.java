@@ -422,7 +422,8 @@ class OutboxTransactionsTest extends OnEachDatabase {
   }
 
   private static void inThreeThreads(Callable<Boolean> work) throws Exception {
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+    // A cached pool would reuse a thread that has finished, and the work names rows by its thread.
+    try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
       for (Future<Boolean> result : threads.invokeAll(Collections.nCopies(3, work))) {
         result.get();
       }
