@@ -19,7 +19,7 @@ final class FollowerReplicator {
   /** The time without a commit after which the leader no longer relies on the other followers. */
   private static final long PATIENCE_NANOS = 5_000_000;
 
-  /** How often in an election timeout a follower gets entries even if no commit waits for it. */
+  /** The number of sends in an election timeout to a follower for which no commit waits. */
   private static final int SENDS_PER_TIMEOUT = 20;
 
   private final NodeContext context;

@@ -53,7 +53,7 @@ final class InterleavedWalks {
   /** The queued states may be cheaper than the expanded ones, so only this many count for each. */
   private static final double MAX_QUEUED_PER_EXPANDED = 3;
 
-  /** What the JIT compilers spend on the walks' code. It counts against the walks' share. */
+  /** The time that the JIT compilers spend on the walks' code. It counts against their share. */
   private static final Duration COMPILATION = Duration.ofMillis(400);
 
   /** A shorter turn would mostly be spent on filling the processor's caches. */
