@@ -36,9 +36,9 @@ public final class Nearest {
         Math.min(Math.max(MIN_ALLOWED_DISTANCE, wanted.length() / 3), wanted.length() - 1);
     return candidates.stream()
         .filter(candidate -> candidate.length() <= MAX_NAME_LENGTH)
-        .filter(candidate -> distance(wanted, normalise(candidate)) <= allowed)
+        .filter(candidate -> distance(name, candidate) <= allowed)
         .min(
-            Comparator.comparingInt((String candidate) -> distance(wanted, normalise(candidate)))
+            Comparator.comparingInt((String candidate) -> distance(name, candidate))
                 .thenComparing(Comparator.naturalOrder()))
         .or(() -> shortestContaining(wanted, candidates));
   }
@@ -75,9 +75,11 @@ public final class Nearest {
 
   /**
    * Returns the edit distance: the number of letters to insert, remove, replace or swap with a
-   * neighbour.
+   * neighbour. Case and separators are ignored.
    */
-  private static int distance(String a, String b) {
+  public static int distance(String name, String other) {
+    String a = normalise(name);
+    String b = normalise(other);
     int[][] d = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {
       for (int j = 0; j <= b.length(); j++) {

@@ -3,6 +3,7 @@ package dev.lockstep.cli.internal.check;
 import static dev.lockstep.cli.internal.check.SpecDirectory.isVisible;
 import static dev.lockstep.cli.internal.check.SpecDirectory.nameOf;
 
+import dev.lockstep.catalog.internal.Nearest;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.SpecOptions;
 import dev.lockstep.tlc.SpecSource;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,11 +37,14 @@ record ConfigurationFile(
   private static final String NAME_THE_MODULE =
       "Name the module in a comment, as in `\\* lockstep: module %s`.";
 
+  private static final String MARK = "lockstep";
+
   /** This also matches near misses, because a comment that is ignored could hide a failure. */
   private static final Pattern COMMENT =
       Pattern.compile(
-          "(?iU)(?:(?:^|[*#])\\s*lockstep\\s*:|\\blockstep[\\s-]+(?=(?:violates|module|slow)\\b))"
-              + "\\s*(.*?)\\s*(?:(?:\\*\\)|\\\\\\*).*)?$");
+          "(?iU)(?:(?:^|[*#])\\s*lockstep\\s*:"
+              + "|\\b(?<mark>\\w[\\w-]{4,8}\\w)[\\s:-]+(?=(?:violates|module|slow)\\b))"
+              + "(?=\\s*(?<demand>.*?)\\s*(?:(?:\\*\\)|\\\\\\*).*)?$)");
 
   /** Other programs have {@code .cfg} files too. Without these words, TLC has nothing to check. */
   private static final Pattern KEYWORD =
@@ -100,14 +103,25 @@ record ConfigurationFile(
   private static boolean isForTlc(Path file, SpecDirectory directory) {
     try {
       String text = SpecSource.text(file);
-      List<String> comments =
-          text.lines().map(COMMENT::matcher).filter(Matcher::find).map(m -> m.group(1)).toList();
+      List<String> comments = text.lines().flatMap(line -> demandIn(line).stream()).toList();
       return !comments.contains("ignore")
           && (!comments.isEmpty() || directory.hasModules() || KEYWORD.matcher(text).find());
     } catch (IOException e) {
       // The check of this file reports the error.
       return true;
     }
+  }
+
+  /** Returns the text that follows {@code lockstep:} in a line, even if that word is misspelt. */
+  private static Optional<String> demandIn(String line) {
+    return COMMENT
+        .matcher(line)
+        .results()
+        .filter(
+            match ->
+                match.group("mark") == null || Nearest.distance(match.group("mark"), MARK) <= 2)
+        .map(match -> match.group("demand"))
+        .findFirst();
   }
 
   /** Reads the comments of a configuration, and finds its module. */
@@ -118,11 +132,11 @@ record ConfigurationFile(
     try {
       List<String> lines = SpecSource.text(file).lines().toList();
       for (int i = 0; i < lines.size(); i++) {
-        Matcher comment = COMMENT.matcher(lines.get(i));
-        if (!comment.find()) {
+        Optional<String> demand = demandIn(lines.get(i));
+        if (demand.isEmpty()) {
           continue;
         }
-        String[] words = comment.group(1).split("(?U)\\s+", 2);
+        String[] words = demand.get().split("(?U)\\s+", 2);
         if (words.length == 1 && words[0].equals("slow")) {
           isSlow = true;
         } else if (words.length == 2 && words[0].equals("violates") && violates.isEmpty()) {

@@ -11,6 +11,7 @@ import dev.lockstep.cli.internal.check.CheckRunner.Job;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.output.CommandOutput;
 import dev.lockstep.common.internal.result.ResultCode;
+import dev.lockstep.tlc.Spec;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -108,7 +110,7 @@ final class FolderCheck {
   private Outcome check(ConfigurationFile model, CheckRequest request) throws InterruptedException {
     try {
       for (Path rival : model.rivals()) {
-        if (loads(rival, model.file(), request)) {
+        if (givesAnotherModel(rival, model, request)) {
           return failed(model.file(), model.alsoFits(rival));
         }
       }
@@ -123,12 +125,25 @@ final class FolderCheck {
     }
   }
 
-  private boolean loads(Path module, Path config, CheckRequest request) {
-    try {
-      request.loadSpec(SpecSource.ofFiles(module, config, searchPath)).close();
-      return true;
-    } catch (SpecException e) {
+  /**
+   * Returns whether a configuration also loads with a rival, and may then mean something else. Its
+   * names have the same definitions in two modules of which one extends the other.
+   */
+  private boolean givesAnotherModel(Path rival, ConfigurationFile model, CheckRequest request) {
+    Set<String> theirs = extendedBy(rival, model.file(), request);
+    if (theirs.isEmpty()) {
       return false;
+    }
+    Set<String> own = extendedBy(model.module(), model.file(), request);
+    return own.isEmpty() || !(own.containsAll(theirs) || theirs.containsAll(own));
+  }
+
+  /** Returns the names of a module and of those that it extends, or none if it does not load. */
+  private Set<String> extendedBy(Path module, Path config, CheckRequest request) {
+    try (Spec spec = request.loadSpec(SpecSource.ofFiles(module, config, searchPath))) {
+      return spec.outline().extended();
+    } catch (SpecException e) {
+      return Set.of();
     }
   }
 

@@ -1,38 +1,25 @@
 package dev.lockstep.cli.internal.check;
 
-import dev.lockstep.cli.internal.error.InputException;
-import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The modules of one directory, among which a configuration finds its own. Each file is read at
- * most once. This class is not thread-safe.
- */
+/** The modules of one directory, among which a configuration finds its own. */
 final class SpecDirectory {
-
-  private static final Pattern IMPORT =
-      Pattern.compile("\\b(?:INSTANCE|EXTENDS)\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
 
   private final List<Path> modules;
 
   /** The modules after which no configuration is named. */
   private final List<Path> unused;
-
-  private final Map<Path, Set<String>> imports = new HashMap<>();
 
   /** Lists the directory that contains a file. */
   SpecDirectory(Path file) throws IOException {
@@ -63,19 +50,15 @@ final class SpecDirectory {
   }
 
   /**
-   * Returns the other modules that a configuration may be meant for. They are unrelated to the
-   * module that its name suggests. If it is named like {@code Module_small}, they are also unused.
+   * Returns the other modules that a configuration may be meant for. If it is named like {@code
+   * Module_small}, these are only the unused ones.
    */
-  List<Path> rivalsOf(Path module, Path config) throws InputException {
-    List<Path> rivals = new ArrayList<>();
-    if (!baseOf(module).equals(baseOf(config))) {
-      for (Path other : namesIn(config).contains(baseOf(module)) ? unused : modules) {
-        if (!other.equals(module) && !imports(module, other) && !imports(other, module)) {
-          rivals.add(other);
-        }
-      }
+  List<Path> rivalsOf(Path module, Path config) {
+    if (baseOf(module).equals(baseOf(config))) {
+      return List.of();
     }
-    return rivals;
+    return (namesIn(config).contains(baseOf(module)) ? unused : modules)
+        .stream().filter(other -> !other.equals(module)).toList();
   }
 
   /** Returns {@code A}, {@code A_b} and {@code A_b-c} for the file {@code A_b-c.cfg}. */
@@ -88,24 +71,6 @@ final class SpecDirectory {
       }
     }
     return names;
-  }
-
-  private boolean imports(Path module, Path other) throws InputException {
-    Set<String> names = imports.get(module);
-    if (names == null) {
-      try {
-        names =
-            IMPORT
-                .matcher(SpecSource.text(module))
-                .results()
-                .flatMap(list -> Stream.of(list.group(1).split("\\W+", -1)))
-                .collect(Collectors.toSet());
-      } catch (IOException e) {
-        throw InputException.ofFile(module, e);
-      }
-      imports.put(module, names);
-    }
-    return names.contains(baseOf(other));
   }
 
   /** Returns whether a name has this ending in either case, and does not begin with a dot. */

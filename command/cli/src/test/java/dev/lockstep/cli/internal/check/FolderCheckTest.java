@@ -140,6 +140,31 @@ class FolderCheckTest {
     assertThat(xml).content().contains("skipped=\"1\"", "<skipped");
   }
 
+  @Test
+  void a_misspelt_comment_still_counts() throws IOException {
+    write(
+        "Dial.cfg",
+        "\\* Expected: violates nothing. Lokstep: violates Small\n" + RUN + "INVARIANT Small");
+
+    CommandRun.of("check", folder.toString())
+        .assertViolated()
+        .contains("Dial.cfg: holds; it must violate Small");
+  }
+
+  @Test
+  void only_a_module_that_extends_the_named_one_gives_the_same_model() throws IOException {
+    write("Dial_small.cfg", RUN + "INVARIANT Small");
+    write("Proof.tla", "---- MODULE Proof ----\nEXTENDS Dial\n====");
+    assertThat(CommandRun.of("check", folder.toString()).exitCode()).isZero();
+
+    write(
+        "Wide.tla",
+        DIAL.formatted("Wide", 12).replace("Low ==", "D == INSTANCE Dial\nLow ==")
+            + "EXTENDS Dial");
+    assertThat(CommandRun.of("check", folder.toString()).out())
+        .contains("Dial_small.cfg: this configuration may be meant for Dial.tla or for Wide.tla");
+  }
+
   private void write(String name, String text) throws IOException {
     Files.createDirectories(folder.resolve(name).getParent());
     Files.writeString(folder.resolve(name), text);

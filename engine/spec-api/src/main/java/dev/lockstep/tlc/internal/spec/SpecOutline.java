@@ -12,15 +12,18 @@ import java.util.Set;
  *
  * @param modules the files of the spec's own modules, and of the modules in which Lockstep supplies
  *     operators to the spec
+ * @param extended the names of the root module and of the modules that it extends, directly or not
  * @param initial the text of the initial predicate, written so that it can be used in a module that
  *     extends the root module; empty if there is none
  * @param next the next-state relation; empty if there is none
  */
-public record SpecOutline(List<Path> modules, Optional<String> initial, Optional<Relation> next) {
+public record SpecOutline(
+    List<Path> modules, Set<String> extended, Optional<String> initial, Optional<Relation> next) {
 
-  /** Copies the list. */
+  /** Copies the collections. */
   public SpecOutline {
     modules = List.copyOf(modules);
+    extended = Set.copyOf(extended);
   }
 
   /** A part of the next-state relation. Text that spans several lines keeps its indentation. */

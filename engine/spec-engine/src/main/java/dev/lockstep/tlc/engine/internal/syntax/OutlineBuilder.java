@@ -68,7 +68,7 @@ public final class OutlineBuilder {
 
   public static SpecOutline outline(FastTool tool, List<Path> modules) {
     OutlineBuilder outliner = new OutlineBuilder(tool, "", node -> false);
-    return new SpecOutline(modules, outliner.initial(), outliner.next());
+    return new SpecOutline(modules, outliner.visible, outliner.initial(), outliner.next());
   }
 
   /** Returns the relation, split at each formula for which {@code appliesAction} is true. */
