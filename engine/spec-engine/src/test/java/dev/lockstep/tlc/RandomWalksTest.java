@@ -70,6 +70,56 @@ class RandomWalksTest extends SmallModelTestBase {
         .contains("may not be the shortest", "--simulate --seed 1 --runs " + runs + " repeats");
   }
 
+  /** A model that grows like {@link #DEEP} until {@code x = 30}, and then goes round in a loop. */
+  private SpecSource endingInLoop(String fairness) throws Exception {
+    return source(
+        DEEP
+            + """
+            vars == <<x, noise>>
+            Climb == x < 30 /\\ Up
+            Circle == x \\in {30, 31} /\\ x' = 61 - x /\\ noise' = <<>>
+            Leave == x = 31 /\\ x' = 32 /\\ UNCHANGED noise
+            Step == Climb \\/ Circle \\/ Leave
+            Spec == Init /\\ [][Step]_vars /\\ WF_vars(Step) /\\ %s_vars(Leave)
+            Ends == <>(x = 32)
+            """
+                .formatted(fairness),
+        "SPECIFICATION Spec PROPERTY Ends");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_deep_loop_is_found_and_a_simulation_repeats_it() throws Exception {
+    SpecSource model = endingInLoop("WF");
+
+    Conclusion found = searchToViolation(model);
+    Conclusion simulated =
+        TestSpecs.search(
+            model,
+            TestSpecs.request()
+                .simulation(
+                    1, Optional.empty(), Optional.of(10_001L), Optional.of(Map.of()), false));
+
+    assertThat(found.property()).contains("Ends");
+    assertThat(found.trace()).hasSize(33);
+    assertThat(found.trace().stream().map(step -> step.state()))
+        .containsExactlyElementsOf(simulated.trace().stream().map(step -> step.state()).toList());
+    assertThat(found.warnings())
+        .singleElement()
+        .extracting(Diagnostic::text)
+        .asString()
+        .contains("--simulate --seed 1 --runs 10001 repeats");
+  }
+
+  @Test
+  @Tag("long")
+  void an_unfair_loop_does_not_end_the_search() throws Exception {
+    Conclusion found = search(endingInLoop("SF"), 5_000_000);
+
+    assertThat(found.assessment().hasReason(ResultCode.BUDGET_EXHAUSTED)).isTrue();
+    assertThat(found.warnings()).isEmpty();
+  }
+
   @Test
   @Tag("long")
   void a_walk_finds_a_violated_action_property() throws Exception {
@@ -117,6 +167,17 @@ class RandomWalksTest extends SmallModelTestBase {
     assertThat(found.assessment().hasReason(ResultCode.BUDGET_EXHAUSTED)).isTrue();
     assertThat(found.warnings()).isEmpty();
     assertThat(found.details().printed().texts()).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void a_run_ends_the_search_if_it_is_shown_to_extend_to_a_behaviour() throws Exception {
+    String body = DEEP + "Low == x < 30\nSpec == Init /\\ [][Next]_<<x, noise>> /\\ <>(x > 30)";
+
+    Conclusion found = searchToViolation(source(body, "SPECIFICATION Spec INVARIANT Low"));
+
+    assertThat(found.property()).contains("Low");
+    assertThat(found.trace()).hasSize(31);
   }
 
   @Test

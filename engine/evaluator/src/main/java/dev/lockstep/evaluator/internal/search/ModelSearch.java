@@ -144,11 +144,11 @@ public final class ModelSearch {
   }
 
   /**
-   * Makes a violation that was found in another way the outcome, unless the search has one already.
-   * Any thread may call this method.
+   * Ends the search with an outcome that was found in another way, unless it has one already. Any
+   * thread may call this method.
    */
-  public void endWith(SearchOutcome.Violated violation) {
-    pool.fail(new OutsideFinding(violation));
+  public void endWith(SearchOutcome outcome) {
+    pool.fail(new OutsideFinding(outcome));
   }
 
   /** Makes the workers evaluate probes. The search must not have started. */
@@ -527,7 +527,7 @@ public final class ModelSearch {
 
   private static SearchOutcome outcomeOf(Throwable failure) {
     if (failure instanceof OutsideFinding finding) {
-      return finding.violation;
+      return finding.outcome;
     }
     if (failure instanceof EvaluationException || failure instanceof StackOverflowError) {
       return SearchFinding.failed(failure, List.of());
@@ -548,11 +548,11 @@ public final class ModelSearch {
 
   /** Stops the workers as a finding of their own does, without interrupting a checkpoint. */
   private static final class OutsideFinding extends RuntimeException {
-    private final SearchOutcome.Violated violation;
+    private final SearchOutcome outcome;
 
-    OutsideFinding(SearchOutcome.Violated violation) {
+    OutsideFinding(SearchOutcome outcome) {
       super(null, null, false, false);
-      this.violation = violation;
+      this.outcome = outcome;
     }
   }
 

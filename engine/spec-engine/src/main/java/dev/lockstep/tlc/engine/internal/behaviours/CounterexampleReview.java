@@ -141,9 +141,29 @@ public final class CounterexampleReview {
                         .formatted(found, reason))));
   }
 
+  /** Returns whether a counterexample is certain to pass the review, without a warning. */
+  public boolean accepts(List<TLCState> run) {
+    if (MachineClosure.unprovenConjuncts(tool, run.getLast()).isEmpty()) {
+      return true;
+    }
+    StepLabels labels = new StepLabels(tool);
+    BehaviourGraph extensions =
+        new BehaviourGraph(spec, labels, labels.add(tool.getTemporals(), /* isNegated= */ false));
+    try {
+      extensions.addCounterexample(run);
+      return search(extensions, Math.min(stateLimit(), MAX_UNCONSTRAINED_STATES)).isPresent();
+    } catch (UndecidedException e) {
+      return false;
+    }
+  }
+
+  private static long stateLimit() {
+    return Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
+  }
+
   private Optional<Conclusion> decide(List<TLCState> run, String doubtful, String found)
       throws UndecidedException, SpecException {
-    long limit = Runtime.getRuntime().maxMemory() / BYTES_PER_STATE;
+    long limit = stateLimit();
     long shortLimit = Math.min(limit, MAX_UNCONSTRAINED_STATES);
     StepLabels labels = new StepLabels(tool);
     LtlFormula conjuncts = labels.add(tool.getTemporals(), /* isNegated= */ false);

@@ -233,7 +233,7 @@ final class CompiledCheck implements LoadedCheck {
       Duration earlier = checkpointer.map(CompiledCheckpointer::earlierTime).orElse(Duration.ZERO);
       InterleavedWalks ownWalks =
           CheckSession.request().has(Flag.WALKS) && model.terms().purity() == Purity.PURE
-              ? new InterleavedWalks(spec, search, workers, found -> confirm(found, replay))
+              ? new InterleavedWalks(spec, search, temporal, replay, workers)
               : null;
       walks = ownWalks;
       SearchOutcome outcome = run(search, new StallWatchdog(search, replay, earlier));
@@ -246,6 +246,14 @@ final class CompiledCheck implements LoadedCheck {
           replay.repeatInitialWarnings(search.progress().initialGenerated());
         }
         replay.repeatWarnings(search.warnedStates());
+      }
+      Optional<InterleavedWalks.Found> walked =
+          Optional.ofNullable(ownWalks).flatMap(own -> own.causeOf(outcome));
+      Optional<TemporalCheck.Counterexample> walkedLasso =
+          walked.flatMap(InterleavedWalks.Found::lasso);
+      if (walkedLasso.isPresent()) {
+        spec.diagnostics().warn(walked.get().note());
+        return violated(walkedLasso.get(), replay);
       }
       Optional<TemporalCheck.Counterexample> lasso =
           temporal == null ? Optional.empty() : temporal.check(outcome);
@@ -260,9 +268,7 @@ final class CompiledCheck implements LoadedCheck {
         searchRun.noteCut();
       }
       Conclusion result = review(outcome, search.sample(), translator, model, replay);
-      Optional.ofNullable(ownWalks)
-          .flatMap(own -> own.noteOn(outcome))
-          .ifPresent(spec.diagnostics()::warn);
+      walked.ifPresent(found -> spec.diagnostics().warn(found.note()));
       return result;
     }
   }
@@ -396,18 +402,9 @@ final class CompiledCheck implements LoadedCheck {
   }
 
   private Conclusion violated(SearchOutcome.Violated found, TlcReplay replay) throws SpecException {
-    Confirmed confirmed = confirm(found, replay);
+    TlcReplay.Confirmed confirmed = replay.confirm(found);
     searchRun.keep(confirmed.run(), OptionalInt.empty());
     return counterexamples.violated(confirmed.violation(), confirmed.run(), counts);
-  }
-
-  private record Confirmed(Violation violation, List<TLCStateInfo> run) {}
-
-  private static Confirmed confirm(SearchOutcome.Violated found, TlcReplay replay) {
-    List<TLCStateInfo> run =
-        replay.replayRun(
-            found.run(), /* mayLeaveModel= */ found.kind() != SearchOutcome.Kind.DEADLOCK);
-    return new Confirmed(replay.confirmViolation(found, CounterexampleReporter.states(run)), run);
   }
 
   private Conclusion violated(TemporalCheck.Counterexample lasso, TlcReplay replay) {

@@ -5,22 +5,27 @@ import dev.lockstep.common.internal.result.ResultCode;
 import dev.lockstep.evaluator.internal.search.ModelSearch;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
 import dev.lockstep.evaluator.internal.search.SearchProgress;
+import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.SpecException;
-import dev.lockstep.tlc.engine.internal.behaviours.MachineClosure;
+import dev.lockstep.tlc.engine.internal.behaviours.CounterexampleReview;
 import dev.lockstep.tlc.engine.internal.checking.StringTable;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.simulation.CompiledSwarm;
+import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck;
+import dev.lockstep.tlc.engine.internal.temporal.TemporalCheck.Counterexample;
 import dev.lockstep.tlc.internal.TimeLimit;
 import dev.lockstep.tlc.internal.settings.CheckRequest;
 import dev.lockstep.tlc.internal.spec.Search;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tlc2.tool.TLCState;
 
 /**
  * Gives a shrinking share of a long search's processor time to random walks, which reach a deep
@@ -31,6 +36,14 @@ import org.jspecify.annotations.Nullable;
  * at a time uses TLC's evaluator. This class is thread-safe.
  */
 final class InterleavedWalks {
+
+  /**
+   * A counterexample of a walk, which TLC has confirmed.
+   *
+   * @param outcome the outcome with which it ends the search
+   * @param lasso the run, if it violates a temporal property. The outcome has any other run
+   */
+  record Found(SearchOutcome outcome, Optional<Counterexample> lasso, Diagnostic note) {}
 
   /** The seed is fixed, so that the walks of a model always find the same run. */
   private static final long SEED = 1;
@@ -59,40 +72,43 @@ final class InterleavedWalks {
   /** A shorter turn would mostly be spent on filling the processor's caches. */
   private static final Duration MIN_TURN = Duration.ofMillis(50);
 
-  /** The processor time after which a behaviour ends the walks. It also limits a turn. */
-  private static final Duration MAX_BEHAVIOUR = Duration.ofMillis(400);
+  /** A longer turn would delay the reports of progress. */
+  private static final Duration MAX_TURN = Duration.ofMillis(400);
+
+  /** A behaviour may take as long as all before it, up to this processor time. */
+  private static final Duration MAX_BEHAVIOUR = Duration.ofSeconds(2);
 
   /** The processor time for shortening a run. Its confirmation may take as long again. */
   private static final Duration MAX_SHORTENING = Duration.ofSeconds(2);
 
   private final LoadedSpec spec;
   private final ModelSearch search;
+  private final @Nullable TemporalCheck temporal;
+  private final TlcReplay replay;
   private final int workers;
-  private final Consumer<SearchOutcome.Violated> confirmation;
   private final long searchThread = Thread.currentThread().threadId();
   private final long startNanos = System.nanoTime();
   private volatile boolean isOver;
 
   // Guarded by this object's monitor.
   private @Nullable CompiledSwarm swarm;
-  private SearchOutcome.@Nullable Violated found;
-  private long behaviours;
+  private Optional<Found> found = Optional.empty();
+  private boolean seeksLoops;
   private long spentNanos = COMPILATION.toNanos();
 
-  /**
-   * Creates the walks for a search without side effects, which the calling thread will run.
-   *
-   * @param confirmation throws an exception unless TLC confirms a counterexample
-   */
+  /** Creates the walks for a search without side effects, which the calling thread will run. */
   InterleavedWalks(
       LoadedSpec spec,
       ModelSearch search,
-      int workers,
-      Consumer<SearchOutcome.Violated> confirmation) {
+      @Nullable TemporalCheck temporal,
+      TlcReplay replay,
+      int workers) {
     this.spec = spec;
     this.search = search;
+    this.temporal = temporal;
+    this.replay = replay;
     this.workers = workers;
-    this.confirmation = confirmation;
+    this.seeksLoops = temporal != null;
   }
 
   /** Walks for the time that is due. One thread must call this method periodically. */
@@ -115,11 +131,15 @@ final class InterleavedWalks {
     long start = processorNanos();
     boolean goesOn = false;
     try {
-      long end = start + Math.min(dueNanos, MAX_BEHAVIOUR.toNanos());
+      long end = start + Math.min(dueNanos, MAX_TURN.toNanos());
       // TLC orders strings by their first use, so a new one could change a CHOOSE of the search.
       goesOn = StringTable.withoutAdditions(() -> walkUntil(end));
     } catch (SpecException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      // If the spec is at fault, the search reports that when it reaches the same state.
+      // If the spec is at fault, the search reports that when it reaches the same state. The
+      // graphs for loops may be the cause, so the walks begin again without them.
+      goesOn = seeksLoops;
+      seeksLoops = false;
+      swarm = null;
     }
     spentNanos += processorNanos() - start;
     if (!goesOn) {
@@ -140,39 +160,60 @@ final class InterleavedWalks {
 
   /** Walks until this thread has used the given processor time, and returns whether to go on. */
   private boolean walkUntil(long endNanos) throws SpecException {
+    Duration limit = Duration.ofNanos(Math.min(spentNanos, MAX_BEHAVIOUR.toNanos()));
     while (processorNanos() < endNanos) {
       if (swarm == null) {
-        swarm = within(MAX_BEHAVIOUR, () -> new CompiledSwarm(spec, plan()));
+        swarm = within(limit, () -> new CompiledSwarm(spec, plan(), seeksLoops));
       }
       CompiledSwarm walks = swarm;
-      Optional<CompiledSwarm.Finding> finding = within(MAX_BEHAVIOUR, walks::runNext);
+      Optional<CompiledSwarm.Finding> finding = within(limit, walks::runNext);
       if (finding.isPresent()) {
-        behaviours = walks.behaviours();
-        found = within(MAX_SHORTENING.multipliedBy(2), () -> confirmed(finding.get()));
-        search.endWith(found);
+        Found confirmed =
+            within(MAX_SHORTENING.multipliedBy(2), () -> confirmed(finding.get(), walks));
+        found = Optional.of(confirmed);
+        search.endWith(confirmed.outcome());
         return false;
       }
     }
     return true;
   }
 
-  /** Returns the plan of {@code check --simulate}, so that this option repeats the walks. */
+  /** Returns the plan of a long {@code check --simulate}, so that this option repeats the walks. */
   private static Search.Swarm plan() {
     return (Search.Swarm)
         CheckRequest.builder()
-            .simulation(SEED, Optional.empty(), Optional.empty(), Optional.of(Map.of()), false)
+            .simulation(
+                SEED, Optional.empty(), Optional.of(Long.MAX_VALUE), Optional.of(Map.of()), false)
             .build()
             .search();
   }
 
-  private SearchOutcome.Violated confirmed(CompiledSwarm.Finding finding) {
-    if (!MachineClosure.isEvident(spec.tool())) {
-      throw new CancellationException("the spec may rule out this run, but not the search's");
-    }
+  private Found confirmed(CompiledSwarm.Finding finding, CompiledSwarm walks) {
     long end = processorNanos() + MAX_SHORTENING.toNanos();
-    SearchOutcome.Violated run = finding.shorten(() -> isOver || processorNanos() > end);
-    confirmation.accept(run);
-    return run;
+    return switch (finding.shorten(() -> isOver || processorNanos() > end)) {
+      case CompiledSwarm.Lasso(List<Value[]> states, int loopsBackTo) -> {
+        Counterexample lasso = Objects.requireNonNull(temporal).confirm(states, loopsBackTo);
+        replay.replayRun(lasso.states(), /* mayLeaveModel= */ false);
+        yield new Found(
+            new SearchOutcome.Stopped(),
+            Optional.of(lasso),
+            note("--runs " + walks.runsToRepeatGraphs()));
+      }
+      case CompiledSwarm.Finite(SearchOutcome.Violated run) -> {
+        List<TLCState> states = CounterexampleReporter.states(replay.confirm(run).run());
+        if (!CounterexampleReview.ofSearch(spec, () -> isOver).accepts(states)) {
+          throw new CancellationException("the spec may rule out this run, but not the search's");
+        }
+        String safetyOnly = spec.tool().livenessIsTrue() ? "" : " --safety-only";
+        yield new Found(run, Optional.empty(), note("--runs " + walks.behaviours() + safetyOnly));
+      }
+    };
+  }
+
+  private static Diagnostic note(String options) {
+    return ResultCode.FOUND_BY_WALK.with(
+        "a random walk found this run, so it may not be the shortest. For this model alone, --simulate --seed %d %s repeats the walk, and --no-walks looks for a shortest run"
+            .formatted(SEED, options));
   }
 
   /** Runs work, but aborts it if it needs more processor time or the search has ended. */
@@ -194,19 +235,10 @@ final class InterleavedWalks {
     }
   }
 
-  /** Returns the note for the outcome of the search, if that is the run of a walk. */
-  @SuppressWarnings("ReferenceEquality") // The search may have found an equal run first.
-  synchronized Optional<Diagnostic> noteOn(SearchOutcome outcome) {
-    if (outcome != found) {
-      return Optional.empty();
-    }
-    String options =
-        "--simulate --seed %d --runs %d".formatted(SEED, behaviours)
-            + (spec.tool().livenessIsTrue() ? "" : " --safety-only");
-    return Optional.of(
-        ResultCode.FOUND_BY_WALK.with(
-            "a random walk found this run, so it may not be the shortest. For this model alone, %s repeats the walk, and --no-walks looks for a shortest run"
-                .formatted(options)));
+  /** Returns the counterexample of a walk, if it has ended the search with this outcome. */
+  @SuppressWarnings("ReferenceEquality") // The search may have reached an equal outcome first.
+  synchronized Optional<Found> causeOf(SearchOutcome outcome) {
+    return found.filter(own -> own.outcome() == outcome);
   }
 
   private static long processorNanos() {

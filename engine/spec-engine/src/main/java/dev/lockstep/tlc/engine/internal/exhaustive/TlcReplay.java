@@ -179,11 +179,21 @@ final class TlcReplay {
     }
   }
 
+  /** A counterexample as TLC sees it. */
+  record Confirmed(Violation violation, List<TLCStateInfo> run) {}
+
+  /** Confirms the steps of a counterexample, and the violation at its end. */
+  Confirmed confirm(SearchOutcome.Violated found) {
+    List<TLCStateInfo> run =
+        replayRun(found.run(), /* mayLeaveModel= */ found.kind() != SearchOutcome.Kind.DEADLOCK);
+    return new Confirmed(confirmViolation(found, CounterexampleReporter.states(run)), run);
+  }
+
   /**
    * Confirms the violation at the end of a run, and returns it with its name from the
    * configuration.
    */
-  Violation confirmViolation(SearchOutcome.Violated found, List<TLCState> run) {
+  private Violation confirmViolation(SearchOutcome.Violated found, List<TLCState> run) {
     List<Value[]> states = found.run();
     // A deadlock is found in the expansion of the last state, and the others in the one before.
     int level = found.kind() == SearchOutcome.Kind.DEADLOCK ? run.size() : run.size() - 1;

@@ -1,5 +1,6 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
+import dev.lockstep.evaluator.internal.liveness.LabeledGraph;
 import dev.lockstep.evaluator.internal.search.SearchOutcome;
 import dev.lockstep.evaluator.internal.search.SearchOutcome.Kind;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
@@ -34,11 +35,21 @@ public final class CompiledSwarm {
   private final EvaluatorSession session;
   private final List<Value[]> initial;
   private final Queue<SwarmPlanner.Plan> plans = new ArrayDeque<>();
+  private final Optional<LoopBudget> loops;
   private long behaviours;
 
-  /** Computes the initial states, which must not violate a property. */
-  public CompiledSwarm(LoadedSpec spec, Search.Swarm plan) throws SpecException {
+  /**
+   * Computes the initial states, which must not violate a property.
+   *
+   * @param seeksLoops whether to check the temporal properties, if a simulation can check them
+   */
+  public CompiledSwarm(LoadedSpec spec, Search.Swarm plan, boolean seeksLoops)
+      throws SpecException {
     this.limits = plan.simulation();
+    this.loops =
+        seeksLoops && LoopSearch.obstacleIn(spec).isEmpty()
+            ? Optional.of(new LoopBudget(spec, limits))
+            : Optional.empty();
     this.settings = SwarmWalk.Settings.of(spec, plan);
     if (settings.hasSideEffects()) {
       throw EvaluationException.unsupported("a step that depends on more than its state");
@@ -61,13 +72,32 @@ public final class CompiledSwarm {
     return behaviours;
   }
 
-  /** A behaviour that ends in a violation. */
-  public interface Finding {
-    /** Returns the shortest run that is found before {@code isOver} returns true. */
-    SearchOutcome.Violated shorten(BooleanSupplier isOver);
+  /** Returns the least number of behaviours with which a simulation explores the same graphs. */
+  public long runsToRepeatGraphs() {
+    return Math.max(behaviours, LoopBudget.FEW_BEHAVIOURS + 1L);
   }
 
-  /** Runs the next behaviour, and returns it if it violates a safety property. */
+  /** A counterexample that TLC has yet to confirm. */
+  public sealed interface Counterexample {}
+
+  /** A run that ends in a violation. */
+  public record Finite(SearchOutcome.Violated run) implements Counterexample {}
+
+  /**
+   * A fair run that violates a temporal property.
+   *
+   * @param states the states up to the one that closes the loop, which has the index {@code
+   *     loopsBackTo} too
+   */
+  public record Lasso(List<Value[]> states, int loopsBackTo) implements Counterexample {}
+
+  /** A violation that a behaviour has led to. */
+  public interface Finding {
+    /** Returns the shortest run that is found before {@code isOver} returns true. */
+    Counterexample shorten(BooleanSupplier isOver);
+  }
+
+  /** Runs the next behaviour, and returns the violation that it leads to, if any. */
   public Optional<Finding> runNext() {
     SwarmPlanner.Plan plan = plans.remove();
     behaviours++;
@@ -83,11 +113,32 @@ public final class CompiledSwarm {
       continues = behaviour.grow(_ -> {});
     }
     if (behaviour.outcome().isViolated()) {
-      return Optional.of(isOver -> shorten(behaviour, isOver));
+      return Optional.of(isOver -> new Finite(shorten(behaviour, isOver)));
     }
     planner.learn(behaviour);
     plans.add(planner.next(initial.size()));
-    return Optional.empty();
+    return loops.flatMap(budget -> lassoAround(behaviour, budget));
+  }
+
+  private Optional<Finding> lassoAround(SwarmBehaviour behaviour, LoopBudget budget) {
+    Optional<LoopBudget.Grant> grant = budget.earn(behaviours, behaviour.length());
+    if (grant.isEmpty()) {
+      return Optional.empty();
+    }
+    CompiledGraphs ours = new CompiledGraphs(model, settings.actions(), session);
+    SampledGraph<Value[]> graph =
+        new SampledGraph<>(ours, behaviour.compiledPrefix(), StepCursor::hash);
+    graph.explore(from -> Optional.of(ours.successors(from)), grant.get(), () -> false);
+    budget.pay(behaviours, graph.cost());
+    return graph
+        .findLasso(() -> false)
+        .map(lasso -> isOver -> lassoIn(ours.shorten(graph, lasso, isOver)));
+  }
+
+  private static Lasso lassoIn(SampledGraph<Value[]> graph) {
+    LabeledGraph.Run lasso = graph.findLasso(() -> false).orElseThrow();
+    return new Lasso(
+        SampledGraph.closed(lasso).stream().map(graph::state).toList(), lasso.loopsBackTo());
   }
 
   private StepCursor cursor(SwarmPlanner.Plan plan) {

@@ -1,21 +1,18 @@
 package dev.lockstep.tlc.engine.internal.simulation;
 
 import dev.lockstep.common.internal.result.ResultCode;
-import dev.lockstep.evaluator.internal.liveness.LtlFormula;
+import dev.lockstep.evaluator.internal.liveness.LabeledGraph;
 import dev.lockstep.evaluator.internal.value.EvaluationException;
 import dev.lockstep.evaluator.internal.value.Value;
 import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.behaviours.RunLoops;
 import dev.lockstep.tlc.engine.internal.behaviours.RunTemporalCheck;
-import dev.lockstep.tlc.engine.internal.behaviours.TemporalLabels;
-import dev.lockstep.tlc.engine.internal.checking.LiveExpressions;
-import dev.lockstep.tlc.engine.internal.checking.LiveExpressions.Kind;
 import dev.lockstep.tlc.engine.internal.checking.SafetyParts;
 import dev.lockstep.tlc.engine.internal.checking.ViolatedProperties;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.SideEffects;
+import dev.lockstep.tlc.engine.internal.simulation.LoopBudget.Grant;
 import dev.lockstep.tlc.engine.internal.simulation.SampledGraph.Successors;
-import dev.lockstep.tlc.engine.internal.syntax.ContextualFormula;
 import dev.lockstep.tlc.engine.internal.temporal.CompiledTemporalFormula;
 import dev.lockstep.tlc.internal.EngineErrors;
 import dev.lockstep.tlc.internal.TimeLimit;
@@ -24,26 +21,19 @@ import dev.lockstep.tlc.internal.spec.Search;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tlc2.tool.TLCState;
-import tlc2.tool.liveness.LiveExprNode;
 
 /**
  * Checks the temporal properties on a {@link SampledGraph} around random behaviours. TLC repeats
- * the steps of each counterexample, and evaluates the formulas on them.
- *
- * <p>A graph costs far more than a behaviour, so only some behaviours get one. The behaviours are
- * dealt to lanes by their numbers. A lane pays for each graph with the steps of its later
- * behaviours, and gets the next graph when it has no debt. The graphs thus cost about as much as
- * the walk, and the choice depends on neither the clock nor the number of workers.
+ * the steps of each counterexample, and evaluates the formulas on them. A {@link LoopBudget}
+ * chooses the behaviours.
  *
  * <p>No count can foresee the work inside one evaluation, which may grow exponentially beyond the
  * walk. If one state takes too long, or the memory runs out, the search for loops therefore ends
@@ -54,49 +44,8 @@ final class LoopSearch {
   /** The maximum number of a behaviour's states that a graph includes. */
   static final int MAX_PREFIX = 10_000;
 
-  private static final int LANES = 64;
-
-  /** The number of lanes that get graphs. Their steps count for those of all lanes. */
-  private static final int SEARCHING_LANES = 16;
-
-  /**
-   * The number of behaviours up to which graphs have their full size from the start. A longer
-   * search may be ended by a time limit, so its graphs grow with the steps that their lanes earn.
-   */
-  private static final int FEW_BEHAVIOURS = 10_000;
-
-  /** The size of the first graphs of a longer search. */
-  private static final int FIRST_STEPS = 256;
-
   /** The processor time for the successors of one state, which usually take microseconds. */
   private static final long MAX_STATE_NANOS = 200_000_000;
-
-  private record CompiledLabels(CompiledTemporalFormula temporal, EvaluatorSession session)
-      implements TemporalLabels<Value[]> {
-
-    @Override
-    public LtlFormula formula() {
-      return temporal.formula();
-    }
-
-    @Override
-    public int size() {
-      return temporal.size();
-    }
-
-    @Override
-    public BitSet ofState(Value[] state) {
-      session.setState(state);
-      return temporal.ofState(session);
-    }
-
-    @Override
-    public BitSet ofStep(BitSet source, Value[] from, Value[] to) {
-      session.setState(from);
-      session.setNext(to);
-      return temporal.ofStep(source, session);
-    }
-  }
 
   private record Result(long cost, Optional<TlcRun> counterexample) {}
 
@@ -104,17 +53,8 @@ final class LoopSearch {
   private final LoadedSpec spec;
   private final WeightedActions actions;
   private final long seed;
-  private final boolean givesCredit;
-
-  /** The factor by which the temporal formula makes a step of a graph more expensive. */
-  private final long stepCost;
-
+  private final LoopBudget budget;
   private volatile boolean isAbandoned;
-
-  // Each element is used by one behaviour at a time, in the order that awaitTurn enforces.
-  private final long[] debts = new long[SEARCHING_LANES];
-  private final long[] earnings = new long[SEARCHING_LANES];
-  private final long[] lastEnded = new long[LANES];
 
   LoopSearch(TlcSimulationModel model, Map<String, Double> weights, Search.Simulation plan)
       throws SpecException {
@@ -122,28 +62,11 @@ final class LoopSearch {
     this.spec = model.spec();
     this.actions = new WeightedActions(spec, weights);
     this.seed = plan.seed();
-    this.givesCredit = plan.behaviours().orElse(Long.MAX_VALUE) <= FEW_BEHAVIOURS;
-    long conjuncts =
-        Stream.of(spec.tool().getTemporals())
-            .map(each -> new ContextualFormula(each.pred, each.con).normalForm(spec.tool()))
-            .mapToLong(LoopSearch::tableauConjuncts)
-            .sum();
-    this.stepCost = Math.max(1, conjuncts * conjuncts / 16);
+    this.budget = new LoopBudget(spec, plan);
   }
 
-  /**
-   * Counts the conjuncts such as {@code P ~> Q}. Unlike fairness conditions, they enlarge both the
-   * tableau and the work for each of its transitions.
-   */
-  private static long tableauConjuncts(LiveExprNode formula) {
-    return switch (LiveExpressions.kind(formula)) {
-      case AND ->
-          LiveExpressions.operands(formula, Kind.AND).stream()
-              .mapToLong(LoopSearch::tableauConjuncts)
-              .sum();
-      case ALWAYS -> LiveExpressions.kind(LiveExpressions.body(formula)) == Kind.OR ? 1 : 0;
-      default -> 0;
-    };
+  LoopBudget budget() {
+    return budget;
   }
 
   /** Returns whether a spec has temporal properties that can be checked. Warns of any others. */
@@ -151,17 +74,21 @@ final class LoopSearch {
     if (spec.tool().livenessIsTrue()) {
       return false;
     }
-    // If a step depends on more than its state, a loop of states need not repeat.
-    SideEffects uses = SideEffects.withTemporalFormulas(spec);
-    Optional<String> obstacle =
-        uses.writes()
-            .or(uses::reads)
-            .or(uses::draws)
-            .or(uses::output)
-            .map(use -> "the spec uses " + use.name())
-            .or(() -> CompiledTemporalFormula.rejection(spec.tool()).map("the model has "::concat));
+    Optional<String> obstacle = obstacleIn(spec);
     obstacle.ifPresent(reason -> warn(spec, reason));
     return obstacle.isEmpty();
+  }
+
+  /** Returns the reason why the temporal properties of a spec cannot be checked, if any. */
+  static Optional<String> obstacleIn(LoadedSpec spec) {
+    // If a step depends on more than its state, a loop of states need not repeat.
+    SideEffects uses = SideEffects.withTemporalFormulas(spec);
+    return uses.writes()
+        .or(uses::reads)
+        .or(uses::draws)
+        .or(uses::output)
+        .map(use -> "the spec uses " + use.name())
+        .or(() -> CompiledTemporalFormula.rejection(spec.tool()).map("the model has "::concat));
   }
 
   private static void warn(LoadedSpec spec, String reason) {
@@ -177,23 +104,6 @@ final class LoopSearch {
     }
   }
 
-  private static int lane(long number) {
-    return (int) ((number - 1) % LANES);
-  }
-
-  /** Waits until the previous behaviour in the same lane has ended. */
-  synchronized void awaitTurn(long number) throws InterruptedException {
-    while (lastEnded[lane(number)] < number - LANES) {
-      wait();
-    }
-  }
-
-  /** Records that a behaviour has ended in any way, or will not be run. */
-  synchronized void endTurn(long number) {
-    lastEnded[lane(number)] = Math.max(lastEnded[lane(number)], number);
-    notifyAll();
-  }
-
   /**
    * Returns a run with a finding, if a behaviour gets a graph and that graph has a counterexample.
    *
@@ -205,23 +115,10 @@ final class LoopSearch {
       @Nullable CompiledSimulationModel compiled,
       boolean prefersTlc,
       BooleanSupplier isNeedless) {
-    int lane = lane(number);
-    // Without credit, the walk goes first, and one more lane joins in each round, the last first.
-    boolean hasJoined = givesCredit || number / LANES + lane >= SEARCHING_LANES - 1;
-    if (lane >= SEARCHING_LANES || !hasJoined || isAbandoned) {
+    Grant grant = isAbandoned ? null : budget.earn(number, behaviour.length()).orElse(null);
+    if (grant == null) {
       return Optional.empty();
     }
-    long earned = (long) behaviour.length() * LANES / SEARCHING_LANES;
-    earnings[lane] += earned;
-    debts[lane] -= earned;
-    if (debts[lane] > 0) {
-      return Optional.empty();
-    }
-    long random = Value.mix(Value.mix(seed) + number);
-    // Each size gets about the same share of the time.
-    long size = (long) SampledGraph.USUAL_STEPS << Math.min(6, Long.numberOfTrailingZeros(random));
-    long affordable = givesCredit ? size : Math.max(FIRST_STEPS, earnings[lane]);
-    long steps = Math.ceilDiv(Math.min(size, affordable), stepCost);
     BooleanSupplier isOver = () -> isAbandoned || isNeedless.getAsBoolean();
     try {
       Result result =
@@ -230,10 +127,9 @@ final class LoopSearch {
               .explain(
                   () ->
                       Optional.ofNullable(prefersTlc ? null : compiled)
-                          .flatMap(ours -> searchCompiled(behaviour, ours, random, steps, isOver))
-                          .orElseGet(
-                              () -> searchWithTlc(behaviour, compiled, random, steps, isOver)));
-      debts[lane] += result.cost() * stepCost;
+                          .flatMap(ours -> searchCompiled(behaviour, ours, grant, isOver))
+                          .orElseGet(() -> searchWithTlc(behaviour, compiled, grant, isOver)));
+      budget.pay(number, result.cost());
       return result.counterexample();
     } catch (OutOfMemoryError e) {
       abandon("the search for loops ran out of memory");
@@ -271,34 +167,33 @@ final class LoopSearch {
   private Optional<Result> searchCompiled(
       RandomBehaviour behaviour,
       CompiledSimulationModel compiled,
-      long random,
-      long steps,
+      Grant grant,
       BooleanSupplier isOver) {
     List<Value[]> states;
     SampledGraph<Value[]> graph;
+    SampledGraph<Value[]> shorter;
     try (EvaluatorSession session = compiled.program().openSession()) {
       states =
           behaviour
               .run()
               .map(run -> prefix(run).stream().map(each -> compiled.state(each).vector()).toList())
               .orElseGet(behaviour::compiledPrefix);
-      CompiledLabels labels = new CompiledLabels(compiled.temporal(), session);
-      graph = new SampledGraph<>(labels, states, StepCursor::hash);
+      CompiledGraphs ours = new CompiledGraphs(compiled, actions, session);
+      graph = new SampledGraph<>(ours, states, StepCursor::hash);
       graph.explore(
-          from -> inTime(compiled, () -> Optional.of(successors(from, compiled, session))),
-          random,
-          steps,
-          isOver);
-      if (graph.findLasso(isOver).isEmpty()) {
+          from -> inTime(compiled, () -> Optional.of(ours.successors(from))), grant, isOver);
+      Optional<LabeledGraph.Run> lasso = graph.findLasso(isOver);
+      if (lasso.isEmpty()) {
         return Optional.of(new Result(graph.cost(), Optional.empty()));
       }
+      shorter = ours.shorten(graph, lasso.get(), isOver);
     } catch (EvaluationException | StackOverflowError e) {
       return Optional.empty();
     }
     RunTemporalCheck check = newTlcCheck();
     Optional<TlcRun> run =
         counterexample(
-            graph.convert(check, compiled::toTlc),
+            shorter.convert(check, compiled::toTlc),
             compiled.toTlc(states.getFirst()),
             check,
             isOver);
@@ -311,8 +206,7 @@ final class LoopSearch {
   private Result searchWithTlc(
       RandomBehaviour behaviour,
       @Nullable CompiledSimulationModel compiled,
-      long random,
-      long steps,
+      Grant grant,
       BooleanSupplier isOver) {
     List<TLCState> states =
         behaviour
@@ -325,8 +219,20 @@ final class LoopSearch {
                         .toList());
     RunTemporalCheck check = newTlcCheck();
     SampledGraph<TLCState> graph = new SampledGraph<>(check, states, this::key);
-    graph.explore(from -> inTime(null, () -> successors(from)), random, steps, isOver);
-    return new Result(graph.cost(), counterexample(graph, states.getFirst(), check, isOver));
+    graph.explore(from -> inTime(null, () -> successors(from)), grant, isOver);
+    LassoShrinker<TLCState> shrinker =
+        new LassoShrinker<>(
+            actions,
+            () -> new TlcCursor(model, actions.maxNesting(), states.getFirst()),
+            cursor -> cursor.run().orElseThrow().last());
+    Optional<SampledGraph<TLCState>> shorter =
+        graph.findLasso(isOver).map(lasso -> shrinker.shorten(graph, lasso, isOver));
+    if (shorter.isEmpty()) {
+      warnOfFailure(check);
+    }
+    return new Result(
+        graph.cost(),
+        shorter.flatMap(found -> counterexample(found, states.getFirst(), check, isOver)));
   }
 
   private static List<TLCState> prefix(TlcRun run) {
@@ -339,16 +245,6 @@ final class LoopSearch {
 
   private long key(TLCState state) {
     return StepCursor.hash(model.converter().fromTlc(state));
-  }
-
-  private Successors<Value[]> successors(
-      Value[] from, CompiledSimulationModel compiled, EvaluatorSession session) {
-    Successors<Value[]> found = new Successors<>();
-    actions.anyStep(
-        new CompiledCursor(compiled, session, actions.maxNesting(), from),
-        (disjunct, index, target) -> found.add(from, target, target));
-    found.byKey.values().removeIf(to -> !compiled.program().isWithinConstraints(session, from, to));
-    return found;
   }
 
   private Optional<Successors<TLCState>> successors(TLCState from) {
@@ -374,16 +270,14 @@ final class LoopSearch {
       TLCState first,
       RunTemporalCheck check,
       BooleanSupplier isOver) {
-    Optional<List<Long>> lasso = graph.findLasso(isOver);
+    Optional<LabeledGraph.Run> lasso = graph.findLasso(isOver);
     if (lasso.isEmpty()) {
-      if (check.hasFailed()) {
-        warn(spec, "a temporal formula cannot be evaluated in some states");
-      }
+      warnOfFailure(check);
       return Optional.empty();
     }
     TlcCursor cursor = new TlcCursor(model, actions.maxNesting(), first);
     TlcRun run = cursor.run().orElseThrow();
-    for (long key : lasso.get()) {
+    for (long key : SampledGraph.closed(lasso.get())) {
       if (key != StepCursor.hash(cursor.state()) && !takeStepTo(key, cursor)) {
         return Optional.empty();
       }
@@ -395,6 +289,12 @@ final class LoopSearch {
     Optional<RunLoops.Loop> loop = check.find(run.states(), at -> key(run.states().get(at)));
     loop.ifPresent(run::recordLoop);
     return loop.map(found -> run.select(found.indices()));
+  }
+
+  private void warnOfFailure(RunTemporalCheck check) {
+    if (check.hasFailed()) {
+      warn(spec, "a temporal formula cannot be evaluated in some states");
+    }
   }
 
   /** Returns whether the step to a state was taken, or has ended the run with a finding. */

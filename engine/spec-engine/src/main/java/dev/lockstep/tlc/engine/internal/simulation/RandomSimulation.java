@@ -423,7 +423,7 @@ public abstract class RandomSimulation implements LoadedCheck {
             return false;
           }
           if (loops != null) {
-            loops.awaitTurn(number);
+            loops.budget().awaitTurn(number);
           }
           control.begun.increment();
           if (!runBehaviour(walk, number)) {
@@ -431,7 +431,7 @@ public abstract class RandomSimulation implements LoadedCheck {
           }
         } finally {
           if (loops != null) {
-            loops.endTurn(number);
+            loops.budget().endTurn(number);
           }
         }
         ended.increment();

@@ -65,17 +65,19 @@ final class SampledGraph<S> {
   private record Frame<S>(long key, Iterator<Map.Entry<Long, S>> untried) {}
 
   private final TemporalLabels<S> labels;
+  private final ToLongFunction<S> keys;
   private final Map<Long, S> states = new LinkedHashMap<>();
 
   /** The successors of each state, including those that are not in the subgraph. */
   private final Map<Long, Set<Long>> edges = new HashMap<>();
 
-  private final Map<Long, BitSet> stateLabels = new HashMap<>();
+  private Map<Long, BitSet> stateLabels = new HashMap<>();
   private long generated;
   private int expanded;
 
   SampledGraph(TemporalLabels<S> labels, List<S> behaviour, ToLongFunction<S> keys) {
     this.labels = labels;
+    this.keys = keys;
     Set<Long> previous = new LinkedHashSet<>();
     for (S state : behaviour) {
       long key = keys.applyAsLong(state);
@@ -89,7 +91,7 @@ final class SampledGraph<S> {
     return edges.computeIfAbsent(key, absent -> new LinkedHashSet<>());
   }
 
-  private S state(long key) {
+  S state(long key) {
     return Objects.requireNonNull(states.get(key));
   }
 
@@ -104,17 +106,14 @@ final class SampledGraph<S> {
    *
    * @param successors returns the successors within the constraints, or empty if they cannot be
    *     evaluated
-   * @param random determines the start and the order of the search, and whether it takes only the
-   *     steps of fair actions. These usually exclude the faults, so that the system settles
-   * @param steps the number of steps after which the search ends
    */
   void explore(
       Function<S, Optional<Successors<S>>> successors,
-      long random,
-      long steps,
+      LoopBudget.Grant grant,
       BooleanSupplier isOver) {
+    long random = grant.random();
     boolean takesOnlyFairSteps = random < 0;
-    long limit = steps;
+    long limit = grant.steps();
     long words = 0;
     Map<Long, Integer> numbers = new HashMap<>();
     Deque<Frame<S>> stack = new ArrayDeque<>();
@@ -174,6 +173,15 @@ final class SampledGraph<S> {
     return generated + generated * states.size() / Math.max(1, expanded);
   }
 
+  /**
+   * Returns the graph of another behaviour, which shares the labels of the states with this one.
+   */
+  SampledGraph<S> ofOther(List<S> behaviour) {
+    SampledGraph<S> other = new SampledGraph<>(labels, behaviour, keys);
+    other.stateLabels = stateLabels;
+    return other;
+  }
+
   /** Returns the same graph for another evaluator. */
   <T> SampledGraph<T> convert(TemporalLabels<T> otherLabels, Function<S, T> converter) {
     SampledGraph<T> copy = new SampledGraph<>(otherLabels, List.of(), state -> 0);
@@ -182,8 +190,8 @@ final class SampledGraph<S> {
     return copy;
   }
 
-  /** Returns the keys of a counterexample's states, up to the one that closes its loop. */
-  Optional<List<Long>> findLasso(BooleanSupplier isOver) {
+  /** Returns a counterexample, whose states are given by their keys. */
+  Optional<LabeledGraph.Run> findLasso(BooleanSupplier isOver) {
     LabeledGraph graph = new LabeledGraph(labels.size());
     graph.addInitial(states.keySet().iterator().next());
     for (long from : states.keySet()) {
@@ -197,13 +205,13 @@ final class SampledGraph<S> {
               .map(to -> new Edge(to, labels.ofStep(label(from), state(from), state(to))))
               .toList());
     }
-    return graph
-        .find(labels.formula())
-        .map(
-            run -> {
-              List<Long> keys = new ArrayList<>(run.states());
-              keys.add(keys.get(run.loopsBackTo()));
-              return keys;
-            });
+    return graph.find(labels.formula());
+  }
+
+  /** Returns the keys of a lasso's states, up to the one that closes its loop. */
+  static List<Long> closed(LabeledGraph.Run lasso) {
+    List<Long> all = new ArrayList<>(lasso.states());
+    all.add(all.get(lasso.loopsBackTo()));
+    return all;
   }
 }

@@ -5,8 +5,10 @@ import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.engine.internal.interpreted.LoadedSpec;
 import dev.lockstep.tlc.engine.internal.interpreted.NextRelation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -106,19 +108,47 @@ final class WeightedActions {
    */
   boolean isEnabled(int action, StepCursor cursor) {
     return disjuncts(action).stream()
-        .anyMatch(each -> anyStep(each, 0, cursor, (disjunct, index, target) -> true));
+        .anyMatch(each -> anyStep(each, 0, new Value[maxNesting], cursor, (_, _, _) -> true));
   }
 
   /** Tests the steps of the actions whose weight is not 0, until one of them passes. */
   boolean anyStep(StepCursor cursor, StepTest test) {
+    return anyStep(new Value[maxNesting], cursor, test);
+  }
+
+  /** Returns a move to the state with a key, unless only actions of weight 0 lead there. */
+  Optional<SwarmMove> moveTo(long key, StepCursor cursor) {
+    Value[] chosen = new Value[maxNesting];
+    List<SwarmMove> found = new ArrayList<>();
+    anyStep(
+        chosen,
+        cursor,
+        (disjunct, index, target) -> {
+          if (StepCursor.hash(target) != key) {
+            return false;
+          }
+          long[] elements =
+              Arrays.stream(chosen, 0, disjunct.quantifiers().size())
+                  .mapToLong(Value::hash)
+                  .toArray();
+          int[] distinct = SwarmMove.distinct(cursor.targets(disjunct, /* isNew= */ false));
+          return found.add(new SwarmMove(disjunct, elements, Arrays.binarySearch(distinct, index)));
+        });
+    return found.stream().findFirst();
+  }
+
+  /** Keeps the element of each quantifier in {@code chosen} while a step is tested. */
+  private boolean anyStep(Value[] chosen, StepCursor cursor, StepTest test) {
     return IntStream.range(0, size())
         .filter(action -> weights[action] > 0)
         .anyMatch(
-            action -> disjuncts(action).stream().anyMatch(each -> anyStep(each, 0, cursor, test)));
+            action ->
+                disjuncts(action).stream()
+                    .anyMatch(each -> anyStep(each, 0, chosen, cursor, test)));
   }
 
   private static boolean anyStep(
-      Disjunct disjunct, int quantifier, StepCursor cursor, StepTest test) {
+      Disjunct disjunct, int quantifier, Value[] chosen, StepCursor cursor, StepTest test) {
     if (quantifier == disjunct.quantifiers().size()) {
       List<Value[]> targets = cursor.targets(disjunct, /* isNew= */ false);
       for (int index = 0; index < targets.size(); index++) {
@@ -128,10 +158,11 @@ final class WeightedActions {
       }
       return false;
     }
-    int elements = cursor.elements(disjunct, quantifier).length;
-    for (int index = 0; index < elements; index++) {
+    Value[] elements = cursor.elements(disjunct, quantifier);
+    for (int index = 0; index < elements.length; index++) {
+      chosen[quantifier] = elements[index];
       cursor.bind(disjunct, quantifier, index);
-      if (anyStep(disjunct, quantifier + 1, cursor, test)) {
+      if (anyStep(disjunct, quantifier + 1, chosen, cursor, test)) {
         return true;
       }
     }

@@ -21,6 +21,8 @@ import dev.lockstep.tlc.internal.settings.CheckListener;
 import dev.lockstep.tlc.internal.spec.Violation;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -279,10 +281,28 @@ public final class TemporalCheck implements SearchObserver.Factory, AutoCloseabl
     if (hasSymmetry && !withTlc(() -> confirmation.isCounterexample(run))) {
       throw new SpuriousLoopException();
     }
-    Violation violation = withTlc(() -> confirmation.confirmViolation(run));
+    Counterexample confirmed = confirm(run);
     if (isFinite) {
       listener.temporalSafetyViolated();
     }
+    return confirmed;
+  }
+
+  /**
+   * Has TLC confirm a lasso of a model without side effects. The lasso need not be in the graph,
+   * and the search may still be running.
+   *
+   * @param states the states up to the one that closes the loop
+   * @throws EngineErrors.Disagreement if the lasso is no counterexample for TLC
+   */
+  public Counterexample confirm(List<Value[]> states, int loopsBackTo) {
+    // Only the labels of predicates with side effects would be read.
+    return confirm(
+        new Run(states, Collections.nCopies(states.size() - 1, new BitSet()), loopsBackTo));
+  }
+
+  private Counterexample confirm(Run run) {
+    Violation violation = withTlc(() -> confirmation.confirmViolation(run));
     Run shown = run.withoutStuttering();
     return new Counterexample(
         violation, shown.states().subList(0, shown.states().size() - 1), shown.loopsBackTo());
