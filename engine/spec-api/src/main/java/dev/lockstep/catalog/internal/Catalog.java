@@ -81,8 +81,13 @@ public final class Catalog {
    *     name, or a protocol extends an unknown protocol or (directly or indirectly) itself
    */
   public static Catalog load() {
+    return chosenFolders().map(Catalog::load).orElseGet(Catalog::classPathCatalog);
+  }
+
+  /** Returns the folders that the system property names, if it names any. */
+  private static Optional<ClassLoader> chosenFolders() {
     List<Path> folders = SpecFolders.parseFolders(System.getProperty(SpecFolders.PROPERTY, ""));
-    return folders.isEmpty() ? classPathCatalog() : of(folders);
+    return folders.isEmpty() ? Optional.empty() : Optional.of(SpecFolders.of(folders));
   }
 
   /**
@@ -90,9 +95,7 @@ public final class Catalog {
    * faster, because it parses no file.
    */
   public static boolean isProtocol(String name) {
-    List<Path> folders = SpecFolders.parseFolders(System.getProperty(SpecFolders.PROPERTY, ""));
-    ClassLoader resources =
-        folders.isEmpty() ? Catalog.class.getClassLoader() : SpecFolders.of(folders);
+    ClassLoader resources = chosenFolders().orElse(Catalog.class.getClassLoader());
     try {
       for (URL root : Collections.list(resources.getResources(ROOT))) {
         if (read(root, FILE, 3).keySet().stream()

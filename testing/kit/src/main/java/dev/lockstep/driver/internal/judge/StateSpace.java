@@ -305,11 +305,10 @@ public final class StateSpace {
     List<SpecStep> all = successors(state, ActionFilter.ALL);
     List<Transition> steps = graph.get().classify(state, all, this::intern).orElse(null);
     // The graph lacks the model's steps out of its constraints, which must be checked too.
-    boolean isEnough = steps != null;
-    for (int i = 0; steps != null && i < steps.size(); i++) {
-      isEnough &= steps.get(i).isOfModel || (!isOneSpec && check.isEmpty());
-    }
-    return steps != null && isEnough ? steps : combine(state, ActionFilter.ALL, all);
+    return steps != null
+            && ((!isOneSpec && check.isEmpty()) || steps.stream().allMatch(step -> step.isOfModel))
+        ? steps
+        : combine(state, ActionFilter.ALL, all);
   }
 
   private List<Transition> compute(ModelState state, ActionFilter filter) throws SpecException {
