@@ -3,9 +3,12 @@ package dev.lockstep.scheduler.internal.disk;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,24 +33,24 @@ final class Journal {
   /** An atomic change. Under ext4, its commit also stores what {@code onCommit} stores. */
   private record Metadata(
       long serial, long nanos, String text, List<Edit> edits, Runnable onCommit) {
-    /**
-     * Returns whether this change makes sense only after an earlier one. Without that order, a file
-     * could vanish under both of its names, or a directory could come to contain itself.
-     */
-    boolean dependsOn(Metadata earlier) {
-      for (Edit own : edits) {
-        for (Edit other : earlier.edits) {
-          if ((own.directory == other.directory && own.name.equals(other.name))
-              || (own.old == other.directory && own.old != edits.getLast().node)) {
-            return true;
-          }
-        }
-      }
-      return movesDirectory() && earlier.movesDirectory();
+    /** Returns keys for the entries and the directories that this change modifies. */
+    Stream<Object> modified() {
+      return Stream.concat(sharedKeys(), edits.stream().map(Edit::directory));
     }
 
-    private boolean movesDirectory() {
-      return edits.size() > 1 && !(edits.getLast().node instanceof RegularFile);
+    /**
+     * Returns the keys whose earlier changes this change depends on. Without that order, a file
+     * could vanish under both of its names, or a directory could come to contain itself.
+     */
+    Stream<Object> needed() {
+      Stream<Node> removed = edits.stream().flatMap(edit -> Stream.ofNullable(edit.old));
+      return Stream.concat(sharedKeys(), removed.filter(old -> old != edits.getLast().node));
+    }
+
+    private Stream<Object> sharedKeys() {
+      Stream<Object> entries = edits.stream().map(edit -> List.of(edit.directory, edit.name));
+      boolean movesDirectory = edits.size() > 1 && !(edits.getLast().node instanceof RegularFile);
+      return movesDirectory ? Stream.concat(entries, Stream.of("any directory's parent")) : entries;
     }
   }
 
@@ -170,12 +173,12 @@ final class Journal {
       store(file, from, to, last);
       return;
     }
-    List<Metadata> stored = new ArrayList<>();
+    Set<Object> needed = new HashSet<>();
     for (var changes = metadata.descendingIterator(); changes.hasNext(); ) {
       Metadata change = changes.next();
       if ((change.serial <= last && change.edits.stream().anyMatch(edit -> edit.directory == node))
-          || stored.stream().anyMatch(later -> later.dependsOn(change))) {
-        stored.add(change);
+          || change.modified().anyMatch(needed::contains)) {
+        change.needed().forEach(needed::add);
         changes.remove();
       }
     }
@@ -244,10 +247,12 @@ final class Journal {
 
   private List<Metadata> loseAnything(List<RegularFile> files, SplittableRandom random) {
     List<Metadata> lost = new ArrayList<>();
+    Set<Object> lostKeys = new HashSet<>();
     double share = lostShare(random);
     for (Metadata change : metadata) {
-      if (random.nextDouble() < share || lost.stream().anyMatch(change::dependsOn)) {
+      if (random.nextDouble() < share || change.needed().anyMatch(lostKeys::contains)) {
         lost.add(change);
+        change.modified().forEach(lostKeys::add);
       }
     }
     for (RegularFile file : files) {
