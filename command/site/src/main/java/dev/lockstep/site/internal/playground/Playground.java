@@ -361,16 +361,15 @@ public final class Playground implements AutoCloseable {
 
   SpecState after(SpecState state, String id, int number)
       throws SpecException, UnknownPathException {
-    for (Choices.Edge edge : finder.possible(state)) {
-      if (edge.step().id().equals(id)) {
-        return edge.target();
-      }
+    List<Choices.Edge> edges = finder.possible(state, id::equals);
+    if (edges.isEmpty()) {
+      throw new UnknownPathException("Step " + number + " is not possible in this model.");
     }
-    throw new UnknownPathException("Step " + number + " is not possible in this model.");
+    return edges.getFirst().target();
   }
 
   List<Choices.Edge> possible(SpecState state) throws SpecException {
-    return finder.possible(state);
+    return finder.possible(state, _ -> true);
   }
 
   /** Returns the step of an edge with its caption, which {@link #possible} leaves out. */

@@ -99,19 +99,19 @@ final class StepFinder {
     return plain;
   }
 
-  /** Returns the steps that the model takes from a state. This is cheaper than {@link #choices}. */
-  List<Choices.Edge> possible(SpecState state) throws SpecException {
-    return new Search(state).possible;
+  /** Returns the model's steps with the wanted ids. Each costs a pass over all messages. */
+  List<Choices.Edge> possible(SpecState state, Predicate<String> isWanted) throws SpecException {
+    return new Search(state, isWanted).possible;
   }
 
   /** Returns all steps from a state: the possible, the bounded and the refused ones. */
   Choices choices(SpecState state) throws SpecException {
-    return new Search(state).withObstacles();
+    return new Search(state, _ -> true).withObstacles();
   }
 
   /** Returns the step of an edge from a state, with its caption. */
   Step captioned(SpecState state, Choices.Edge edge) throws SpecException {
-    return new Search(state).withCaption(edge);
+    return new Search(state, edge.step().id()::equals).withCaption(edge);
   }
 
   private String explained(String sentence, String definition) {
@@ -166,7 +166,7 @@ final class StepFinder {
     /** The steps of the spec by their ids. */
     private final Map<String, SpecStep> origins = new HashMap<>();
 
-    Search(SpecState state) throws SpecException {
+    Search(SpecState state, Predicate<String> isWanted) throws SpecException {
       this.state = state;
       this.steps = spec.successors(state);
       this.inFlight = roles.messages(state.values());
@@ -178,20 +178,27 @@ final class StepFinder {
       }
       for (Map.Entry<Call, Map<SpecState, SpecStep>> entry : targets.entrySet()) {
         for (SpecStep step : entry.getValue().values()) {
-          add(entry.getKey(), step, List.copyOf(entry.getValue().keySet()));
+          add(entry.getKey(), step, List.copyOf(entry.getValue().keySet()), isWanted);
         }
       }
     }
 
-    private void add(Call call, SpecStep origin, List<SpecState> alternatives)
+    private void add(
+        Call call, SpecStep origin, List<SpecState> alternatives, Predicate<String> isWanted)
         throws SpecException {
       SpecState target = origin.target();
       List<Outcome> outcome =
           alternatives.size() == 1 ? List.of() : Outcome.of(target, alternatives, spec.variables());
+      List<String> parts = outcome.stream().map(part -> part.name() + "=" + part.value()).toList();
+      String id =
+          unique(parts.isEmpty() ? call.id() : Call.idOf(call.id() + String.join(";", parts)));
+      if (!isWanted.test(id)) {
+        return;
+      }
       boolean isWithin = spec.withinConstraints(state, target);
       Step step =
           new Step(
-              unique(outcome.isEmpty() ? call.id() : Call.idOf(call.id() + text(outcome))),
+              id,
               placed(call, target),
               target.equals(state),
               outcome,
@@ -204,12 +211,6 @@ final class StepFinder {
       } else {
         bounded.add(step);
       }
-    }
-
-    private static String text(List<Outcome> outcome) {
-      return outcome.stream()
-          .map(part -> part.name() + "=" + part.value())
-          .collect(Collectors.joining(";"));
     }
 
     private String unique(String id) {
