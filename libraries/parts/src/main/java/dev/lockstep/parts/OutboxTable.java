@@ -36,9 +36,9 @@ import java.util.Optional;
  *
  * <p>The application is also responsible for deleting rows in which {@code arrived} is set, which
  * it may do at any time. If it keeps many such rows, the relay (the code that sends the messages)
- * needs an index. In PostgreSQL, use a partial index on {@code (number) WHERE arrived IS NULL}.
- * With an index on {@code (arrived, number)}, PostgreSQL may read all delivered rows for each
- * message.
+ * needs an index. In PostgreSQL and SQLite, use a partial index on {@code (number) WHERE arrived IS
+ * NULL}. With an index on {@code (arrived, number)}, PostgreSQL may read all delivered rows for
+ * each message.
  *
  * <p><b>Example.</b>
  *

@@ -136,6 +136,6 @@ public record StoredGraph(
         stored.orElse("The graph is complete."),
         neverPossible.isEmpty()
             ? ""
-            : " Never possible: " + String.join(", ", neverPossible) + ".");
+            : " Not in the graph: " + String.join(", ", neverPossible) + ".");
   }
 }
