@@ -38,6 +38,7 @@ record ConfigurationFile(
       "Name the module in a comment, as in `\\* lockstep: module %s`.";
 
   private static final String MARK = "lockstep";
+  private static final int MAX_TYPOS = 2;
 
   /** This also matches near misses, because a comment that is ignored could hide a failure. */
   private static final Pattern COMMENT =
@@ -119,7 +120,8 @@ record ConfigurationFile(
         .results()
         .filter(
             match ->
-                match.group("mark") == null || Nearest.distance(match.group("mark"), MARK) <= 2)
+                match.group("mark") == null
+                    || Nearest.distance(match.group("mark"), MARK) <= MAX_TYPOS)
         .map(match -> match.group("demand"))
         .findFirst();
   }

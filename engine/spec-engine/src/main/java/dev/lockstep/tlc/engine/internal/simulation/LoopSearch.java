@@ -193,10 +193,7 @@ final class LoopSearch {
     RunTemporalCheck check = newTlcCheck();
     Optional<TlcRun> run =
         counterexample(
-            shorter.convert(check, compiled::toTlc),
-            compiled.toTlc(states.getFirst()),
-            check,
-            isOver);
+            shorter.convert(check, compiled::toTlc), compiled.toTlc(states.getFirst()), check);
     if (run.isEmpty() && !check.hasFailed() && !isOver.getAsBoolean()) {
       throw EngineErrors.disagreement(spec.module(), "a loop of the seed " + seed);
     }
@@ -231,8 +228,7 @@ final class LoopSearch {
       warnOfFailure(check);
     }
     return new Result(
-        graph.cost(),
-        shorter.flatMap(found -> counterexample(found, states.getFirst(), check, isOver)));
+        graph.cost(), shorter.flatMap(found -> counterexample(found, states.getFirst(), check)));
   }
 
   private static List<TLCState> prefix(TlcRun run) {
@@ -266,11 +262,9 @@ final class LoopSearch {
 
   /** Finds a lasso with TLC's labels, and has TLC take and check its steps. */
   private Optional<TlcRun> counterexample(
-      SampledGraph<TLCState> graph,
-      TLCState first,
-      RunTemporalCheck check,
-      BooleanSupplier isOver) {
-    Optional<LabeledGraph.Run> lasso = graph.findLasso(isOver);
+      SampledGraph<TLCState> graph, TLCState first, RunTemporalCheck check) {
+    // The time may have run out while the lasso was shortened, which must not lose it.
+    Optional<LabeledGraph.Run> lasso = graph.findLasso(() -> false);
     if (lasso.isEmpty()) {
       warnOfFailure(check);
       return Optional.empty();
