@@ -59,9 +59,7 @@ final class DamageFaults {
   /** Returns whether so many hosts have lost data that the others may be no majority. */
   boolean mayLackHealthyMajority() {
     List<SimulatedHost> unhealthy =
-        cluster.hosts.stream()
-            .filter(host -> host.hasRefused || scan(host).unfinishedRepair().isPresent())
-            .toList();
+        cluster.hosts.stream().filter(DamageFaults::mayHaveLostData).toList();
     return unhealthy.stream().anyMatch(host -> host.wasSoleVoter)
         || (!unhealthy.isEmpty()
             && cluster.hosts.stream()
@@ -70,6 +68,13 @@ final class DamageFaults {
         || cluster.hosts.stream()
             .map(host -> host.status().voters().size())
             .anyMatch(voters -> voters > 0 && 2 * unhealthy.size() >= voters);
+  }
+
+  /** A folder that has lost the copy of its watermark may be unable to prove its log complete. */
+  private static boolean mayHaveLostData(SimulatedHost host) {
+    return host.hasRefused
+        || scan(host).unfinishedRepair().isPresent()
+        || (host.mayBeDamaged && scan(host).isUnproven());
   }
 
   private static boolean isDamaged(SimulatedHost host) {
