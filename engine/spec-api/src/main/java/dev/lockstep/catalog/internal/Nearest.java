@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Finds the name that a user probably meant. */
 public final class Nearest {
@@ -18,6 +19,8 @@ public final class Nearest {
   private static final int MAX_NAME_LENGTH = 200;
 
   private static final int MAX_SHOWN_LENGTH = 60;
+
+  private static final Pattern SEPARATOR = Pattern.compile("[-_ .]");
 
   private Nearest() {}
 
@@ -69,8 +72,8 @@ public final class Nearest {
   /**
    * Normalises a name by converting it to lower case and removing hyphens, underscores and dots.
    */
-  static String normalise(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[-_ .]", "");
+  public static String normalise(String name) {
+    return SEPARATOR.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 
   /**

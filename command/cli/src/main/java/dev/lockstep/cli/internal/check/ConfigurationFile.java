@@ -6,6 +6,7 @@ import static dev.lockstep.cli.internal.check.SpecDirectory.nameOf;
 import dev.lockstep.catalog.internal.Nearest;
 import dev.lockstep.cli.internal.error.InputException;
 import dev.lockstep.cli.internal.option.SpecOptions;
+import dev.lockstep.tlc.SpecException;
 import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
 import java.nio.file.FileSystemLoopException;
@@ -37,14 +38,11 @@ record ConfigurationFile(
   private static final String NAME_THE_MODULE =
       "Name the module in a comment, as in `\\* lockstep: module %s`.";
 
-  private static final String MARK = "lockstep";
-  private static final int MAX_TYPOS = 2;
-
   /** This also matches near misses, because a comment that is ignored could hide a failure. */
   private static final Pattern COMMENT =
       Pattern.compile(
-          "(?iU)(?:(?:^|[*#])\\s*lockstep\\s*:"
-              + "|\\b(?<mark>\\w[\\w-]{4,8}\\w)[\\s:-]+(?=(?:violates|module|slow)\\b))"
+          "(?iU)(?:(?:^|[*#])\\s*(?<mark>\\w[\\w -]{5,7}\\w)\\s*:"
+              + "|\\blockstep[\\s:;=-]+(?=(?:violates|module|slow)\\b))"
               + "(?=\\s*(?<demand>.*?)\\s*(?:(?:\\*\\)|\\\\\\*).*)?$)");
 
   /** Other programs have {@code .cfg} files too. Without these words, TLC has nothing to check. */
@@ -113,7 +111,7 @@ record ConfigurationFile(
     }
   }
 
-  /** Returns the text that follows {@code lockstep:} in a line, even if that word is misspelt. */
+  /** Returns the text that follows {@code lockstep:} in a line, even if that word has a typo. */
   private static Optional<String> demandIn(String line) {
     return COMMENT
         .matcher(line)
@@ -121,7 +119,7 @@ record ConfigurationFile(
         .filter(
             match ->
                 match.group("mark") == null
-                    || Nearest.distance(match.group("mark"), MARK) <= MAX_TYPOS)
+                    || Nearest.distance(match.group("mark"), "lockstep") <= 1)
         .map(match -> match.group("demand"))
         .findFirst();
   }
@@ -165,6 +163,8 @@ record ConfigurationFile(
       }
       List<Path> rivals = module.isPresent() ? List.of() : directory.rivalsOf(root, file);
       return new ConfigurationFile(file, root, rivals, violates, isSlow);
+    } catch (SpecException e) {
+      throw InputException.of(e);
     } catch (IOException e) {
       throw InputException.ofFile(file, e);
     }

@@ -1,10 +1,12 @@
 package dev.lockstep.cli.internal.check;
 
+import dev.lockstep.catalog.internal.Nearest;
+import dev.lockstep.tlc.SpecException;
+import dev.lockstep.tlc.SpecSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +20,8 @@ final class SpecDirectory {
 
   private final List<Path> modules;
 
-  /** The modules after which no configuration is named. */
-  private final List<Path> unused;
+  /** The modules after which a configuration is named. */
+  private final Set<Path> used;
 
   /** Lists the directory that contains a file. */
   SpecDirectory(Path file) throws IOException {
@@ -29,48 +31,64 @@ final class SpecDirectory {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    Set<String> used =
+    modules = files.stream().filter(other -> isVisible(other, ".tla")).toList();
+    used =
         files.stream()
             .filter(other -> isVisible(other, ".cfg"))
-            .flatMap(config -> namesIn(config).stream())
+            .flatMap(config -> moduleOf(config).stream())
             .collect(Collectors.toSet());
-    modules = files.stream().filter(other -> isVisible(other, ".tla")).toList();
-    unused = modules.stream().filter(module -> !used.contains(baseOf(module))).toList();
   }
 
   boolean hasModules() {
     return !modules.isEmpty();
   }
 
-  /** Returns the only module, or else the longest with whose name the configuration's begins. */
+  /**
+   * Returns the only module, or else the longest with whose name the configuration's begins. There
+   * is none if a longer name differs from that beginning only in case or separators.
+   */
   Optional<Path> moduleOf(Path config) {
+    if (modules.size() == 1) {
+      return Optional.of(modules.getFirst());
+    }
+    String name = nameOf(config);
+    Comparator<Path> best =
+        Comparator.comparing((Path module) -> baseOf(module).equals(baseOf(config)))
+            .thenComparingInt(module -> Nearest.normalise(baseOf(module)).length())
+            .thenComparing(module -> name.startsWith(baseOf(module)));
+    String letters = Nearest.normalise(baseOf(config));
     return modules.stream()
-        .filter(module -> modules.size() == 1 || nameOf(config).startsWith(baseOf(module)))
-        .max(Comparator.comparingInt(module -> baseOf(module).length()));
+        .filter(module -> letters.startsWith(Nearest.normalise(baseOf(module))))
+        .max(best)
+        .filter(module -> name.startsWith(baseOf(module)));
   }
 
   /**
-   * Returns the other modules that a configuration may be meant for. If it is named like {@code
-   * Module_small}, these are only the unused ones.
+   * Returns the other modules that a configuration may be meant for. These are the modules without
+   * a configuration and, unless it is named like {@code Module_small}, those whose names it may
+   * misspell.
+   *
+   * @throws SpecException if the name may be that of a module whose file is misnamed
    */
-  List<Path> rivalsOf(Path module, Path config) {
-    if (baseOf(module).equals(baseOf(config))) {
+  List<Path> rivalsOf(Path module, Path config) throws SpecException {
+    String base = baseOf(module);
+    if (base.equals(baseOf(config))) {
       return List.of();
     }
-    return (namesIn(config).contains(baseOf(module)) ? unused : modules)
-        .stream().filter(other -> !other.equals(module)).toList();
-  }
-
-  /** Returns {@code A}, {@code A_b} and {@code A_b-c} for the file {@code A_b-c.cfg}. */
-  private static List<String> namesIn(Path config) {
-    String name = nameOf(config);
-    List<String> names = new ArrayList<>();
-    for (int end = 0; end < name.length(); end++) {
-      if ("_-.".indexOf(name.charAt(end)) >= 0) {
-        names.add(name.substring(0, end));
+    boolean isSeparated =
+        Stream.of("_", "-", ".").anyMatch(sign -> nameOf(config).startsWith(base + sign));
+    List<Path> rivals =
+        modules.stream()
+            .filter(other -> !other.equals(module))
+            .filter(
+                other -> !used.contains(other) || (!isSeparated && baseOf(other).startsWith(base)))
+            .toList();
+    if (!isSeparated) {
+      for (Path rival : rivals) {
+        SpecSource.ofModule(rival, List.of());
       }
     }
-    return names;
+    return rivals;
   }
 
   /** Returns whether a name has this ending in either case, and does not begin with a dot. */

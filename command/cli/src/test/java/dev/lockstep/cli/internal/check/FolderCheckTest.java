@@ -141,10 +141,9 @@ class FolderCheckTest {
   }
 
   @Test
-  void a_misspelt_comment_still_counts() throws IOException {
-    write(
-        "Dial.cfg",
-        "\\* Expected: violates nothing. Lokstep: violates Small\n" + RUN + "INVARIANT Small");
+  void a_misspelt_comment_still_counts_but_prose_does_not() throws IOException {
+    String prose = "\\* LockSpec: the LockSet module is not used\n";
+    write("Dial.cfg", prose + "\\* Lokstep: violates Small\n" + RUN + "INVARIANT Small");
 
     CommandRun.of("check", folder.toString())
         .assertViolated()
@@ -163,6 +162,32 @@ class FolderCheckTest {
             + "EXTENDS Dial");
     assertThat(CommandRun.of("check", folder.toString()).out())
         .contains("Dial_small.cfg: this configuration may be meant for Dial.tla or for Wide.tla");
+  }
+
+  @Test
+  void a_misnamed_file_does_not_select_a_shorter_module() throws IOException {
+    write("DialWide.tla", DIAL.formatted("DialWide", 7));
+    write("DialWide.cfg", RUN + "INVARIANT Small");
+    write("Dial_wide_big.cfg", RUN + "INVARIANT Small");
+    write("typo/Dial.tla", DIAL.formatted("Dial", 5));
+    write("typo/DialWdie.tla", DIAL.formatted("DialWide", 12));
+    write("typo/DialWide.cfg", RUN + "INVARIANT Small");
+
+    assertThat(CommandRun.of("check", folder.toString()).out())
+        .contains(
+            "Dial_wide_big.cfg: the module of this configuration is unknown",
+            "DialWdie.tla:1",
+            "2 of 4 models as expected");
+  }
+
+  @Test
+  void a_module_with_another_name_and_its_own_configuration_is_no_rival() throws IOException {
+    write("DialSmall.cfg", RUN + "INVARIANT Small");
+    write("Typed.tla", "---- MODULE Typed ----\nVARIABLE x\nINSTANCE Dial\n====");
+    write("TypedSmall.cfg", RUN + "INVARIANT Small");
+
+    assertThat(CommandRun.of("check", folder.toString()).out())
+        .contains("3 of 3 models as expected");
   }
 
   private void write(String name, String text) throws IOException {
