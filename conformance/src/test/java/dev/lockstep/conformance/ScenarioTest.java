@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class ScenarioTest {
   @TempDir Path folder;
 
   @ProtocolTest(from = Level.LONG)
+  @Tag("ci")
   void the_path_to_a_divergence_can_be_written_read_and_replayed(String protocol) throws Exception {
     MutantSet<?> set = MutantSet.of(protocol).orElseThrow();
     assertThat(replayed(set, MUTANTS)).isEqualTo(MUTANTS);

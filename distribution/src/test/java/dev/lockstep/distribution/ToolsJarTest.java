@@ -47,6 +47,7 @@ class ToolsJarTest {
   }
 
   @Test
+  @Tag("ci")
   void a_check_gives_the_exit_code_of_tlc_with_and_without_the_start_up_cache() throws Exception {
     for (String when : List.of("never", "now")) {
       writeCache = when;

@@ -319,6 +319,7 @@ class ProcessTest {
   }
 
   @Test
+  @Tag("ci")
   void a_closed_pipe_does_not_keep_a_verb_from_writing_its_files() throws Exception {
     Path module =
         Files.writeString(

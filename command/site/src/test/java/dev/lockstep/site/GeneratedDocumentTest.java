@@ -7,12 +7,14 @@ import dev.lockstep.site.internal.build.Site;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class GeneratedDocumentTest {
 
   @Test
+  @Tag("ci")
   void a_document_without_a_file_gets_a_page_and_a_link_on_the_front_page(@TempDir Path folder)
       throws Exception {
     Catalog catalog = SiteFixtures.projectCatalog();

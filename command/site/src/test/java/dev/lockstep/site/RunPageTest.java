@@ -46,6 +46,7 @@ class RunPageTest {
   }
 
   @Test
+  @Tag("ci")
   void the_scripted_prefix_of_a_model_is_shown_with_the_names_of_its_actions() throws Exception {
     Path file = directory.resolve("commits-old-term.html");
     try (SpecFiles files = catalog.extract(raft)) {

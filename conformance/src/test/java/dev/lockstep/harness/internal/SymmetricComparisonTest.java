@@ -170,6 +170,7 @@ class SymmetricComparisonTest {
   }
 
   @Test
+  @Tag("ci")
   void a_fault_outside_the_representative_of_a_class_is_found_by_checking_its_members()
       throws Exception {
     Cluster<Message> wrong = asymmetric("rm1", "rm2", "rm3");

@@ -264,6 +264,7 @@ class RaceTest {
   }
 
   @Test
+  @Tag("ci")
   void a_failure_is_shrunk_and_shown_as_a_table_that_can_be_pasted() {
     Result result = BUFFER.race(CheckThenRemove::new);
 

@@ -20,6 +20,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link Calls}, and uses it to test the JDK's {@link ReentrantLock} against a spec. */
@@ -56,6 +57,7 @@ class CallsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_fair_lock_follows_its_spec() {
     Design.ofFile(Path.of("../../examples/waiting/Lock.tla"))
         .driver(LockDriver::new)

@@ -101,6 +101,7 @@ class ExplorationTest {
   }
 
   @Test
+  @Tag("ci")
   void other_threads_may_outlive_an_ordinary_test_and_their_exceptions_do_not_end_it() {
     Finding found =
         Program.explore(

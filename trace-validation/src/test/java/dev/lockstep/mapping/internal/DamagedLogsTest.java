@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -237,6 +238,7 @@ class DamagedLogsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_correct_log_is_not_violated_wherever_it_is_cut() throws Exception {
     String pattern =
         "'format':{'pattern':'^(?<op>[A-Za-z]+) (?<who>[a-z]+)(?: (?<n>[0-9]+)"

@@ -130,6 +130,7 @@ class SqliteQueueTest {
   }
 
   @Test
+  @Tag("ci")
   void the_library_yields_to_the_renewal_of_another_process_until_its_marker_lapses()
       throws Exception {
     Durable durable = fixture.start(fixture.running(source, (context, in) -> in).concurrency(0));

@@ -10,6 +10,7 @@ import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +131,7 @@ class UnwrappedConnectionTest extends OnEachDatabase {
         "SELECT E'\\''; /* a /* nested */ comment's end */ ROLLBACK",
         "SELECT 1 AS a$b$; -- to the end\nROLLBACK AND NO CHAIN /* to */"
       })
+  @Tag("ci")
   void a_script_that_would_end_the_transaction_is_refused_before_it_runs(String sql) {
     fixture.execute("CREATE TABLE seen (id INT)");
     InTransaction<String> action =

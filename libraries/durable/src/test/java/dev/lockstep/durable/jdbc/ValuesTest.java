@@ -278,6 +278,7 @@ class ValuesTest extends OnEachDatabase {
   }
 
   @Test
+  @Tag("ci")
   void causes_are_kept_with_a_mapper_that_rejects_duplicate_fields() {
     ObjectMapper strict = new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
     Durable durable =

@@ -32,6 +32,7 @@ class SimulatedHostsTest {
   }
 
   @Test
+  @Tag("ci")
   void raft_survives_power_failures_of_all_nodes() throws Exception {
     limit(RaftOnHosts.bed(), 1)
         .diskModel("posix")

@@ -73,6 +73,7 @@ class CertificateRenewalTest {
   }
 
   @Test
+  @Tag("ci")
   void a_node_warns_in_the_last_two_weeks_of_its_certificate() throws Exception {
     install(issue("a", -1, 13));
     NodeCertificate own = new NodeCertificate(context(), "shop", "a");

@@ -293,6 +293,7 @@ class StepRecorderTest {
   }
 
   @Test
+  @Tag("ci")
   void a_run_without_the_file_that_declares_a_server_is_inconclusive() throws Exception {
     try (RecordedNode node = leader()) {
       node.give(new Input.Commit(), new Input.AddLearner(new NodeId("b")));
